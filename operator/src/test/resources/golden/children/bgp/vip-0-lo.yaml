@@ -20,7 +20,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "ae2bbe0bb0"
+        mainstay.dev/config-hash: "11c9a3885c"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"

@@ -20,7 +20,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "31f0278631"
+        mainstay.dev/config-hash: "0cbd5bf373"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "b7c91c04d8"
+        mainstay.dev/config-hash: "61385a8ff1"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
