@@ -37,7 +37,8 @@ final class Leadership implements AutoCloseable {
   private final SeenLease lease;
   private final LeaderElector elector;
   private final CompletableFuture<?> election;
-  private final Thread deadline;
+  private final Thread deadline =
+      Thread.ofPlatform().daemon().name("renew deadline").unstarted(this::keepDeadline);
   private volatile @Nullable Term term;
   private volatile boolean over;
 
@@ -65,12 +66,11 @@ final class Leadership implements AutoCloseable {
             .withLeaderCallbacks(
                 new LeaderCallbacks(
                     this::start,
-                    this::stop,
+                    this::end,
                     leader -> LOG.atInfo().addKeyValue("name", leader).log("leader elected")))
             .build();
     elector = new LeaderElector(client, config, threads);
     election = elector.start();
-    deadline = Thread.ofVirtual().name("renew deadline").start(this::keepDeadline);
   }
 
   /** Does not block, although starting and stopping the reconcilers may take seconds. */
@@ -111,20 +111,17 @@ final class Leadership implements AutoCloseable {
   private synchronized void start() {
     if (!over && term == null) {
       term = new Term(reconcilers);
-    }
-  }
-
-  private synchronized void stop() {
-    Term ending = term;
-    term = null;
-    if (ending != null) {
-      ending.close();
+      deadline.start();
     }
   }
 
   private synchronized void end() {
     over = true;
-    stop();
+    Term ending = term;
+    term = null;
+    if (ending != null) {
+      ending.close();
+    }
   }
 
   /**
@@ -134,10 +131,12 @@ final class Leadership implements AutoCloseable {
    */
   private void keepDeadline() {
     try {
+      // If the lease has this replica's name from an earlier session, the first write is to come.
+      Thread.sleep(RETRY_PERIOD);
       while (!over) {
         Duration left = RENEW_DEADLINE.minus(lease.sinceRenewal());
-        Thread.sleep(term == null ? RETRY_PERIOD : left.plusMillis(1));
-        if (term != null && overdue()) {
+        Thread.sleep(left.plusMillis(1));
+        if (!over && overdue()) {
           LOG.warn("the lease could not be renewed in time");
           end();
         }

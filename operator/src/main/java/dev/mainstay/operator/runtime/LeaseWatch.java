@@ -41,6 +41,7 @@ final class LeaseWatch implements Watcher<Lease>, AutoCloseable {
       return;
     }
     tried = System.nanoTime();
+    open = null;
     lost = false;
     try {
       open = lease.watch(this);

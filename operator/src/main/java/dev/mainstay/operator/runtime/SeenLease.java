@@ -48,6 +48,12 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
   private final LeaseWatch watch = new LeaseWatch(this::renewedByLeader);
   private @Nullable Lease lease;
 
+  /**
+   * Version of the lease that {@link #get} returned last, or that was written since. The caller
+   * decides by that one, so its write must fail if the watch has brought a newer one since.
+   */
+  private @Nullable String version;
+
   /** When {@link #watch} last told of a change. */
   private long told = System.nanoTime() - QUIET.toNanos();
 
@@ -87,6 +93,7 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
       lease = sent(asked::get);
       watch.follow(asked);
     }
+    version = lease == null ? null : lease.getMetadata().getResourceVersion();
     LeaderElectionRecord now = seen();
     if (now == null) {
       return null;
@@ -127,7 +134,6 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
     if (own && renews(next) && sinceRenewal().compareTo(NEW) < 0) {
       return;
     }
-    String version = lease == null ? null : lease.getMetadata().getResourceVersion();
     write(
         () ->
             client
@@ -147,6 +153,7 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
     own = false; // until the answer is here, nobody knows who has the lease
     told = begun - QUIET.toNanos();
     lease = sent(request);
+    version = lease.getMetadata().getResourceVersion();
     own = true;
     renewed = begun;
     watch.close();

@@ -1,12 +1,14 @@
 package dev.mainstay.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.operator.training.StandInApi;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -188,14 +190,11 @@ class LeadershipTest {
     // Given
     writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
     candidate("a", () -> () -> {});
-    sleep(Duration.ofSeconds(3));
+    renewEachSecond("b", 3);
 
     // When
     methods.clear();
-    for (int i = 0; i < 8; i++) {
-      writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
-      sleep(Duration.ofSeconds(1));
-    }
+    renewEachSecond("b", 8);
 
     // Then: all requests are those of this test
     assertThat(methods).filteredOn(method -> method.equals("GET")).isEmpty();
@@ -245,6 +244,25 @@ class LeadershipTest {
     assertThat(started).isFalse();
   }
 
+  @Test
+  void replicaCannotTakeLeaseThatAnotherOneTookSinceItLooked() {
+    // Given
+    ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+    writeLease("b", now);
+    KubernetesClient client = client();
+    try (var lease = new SeenLease(NAMESPACE, Leadership.LEASE, "a")) {
+      var _ = lease.get(client);
+
+      // When
+      writeLease("c", now);
+      sleep(Duration.ofSeconds(1)); // the watch brings the new version
+
+      // Then
+      var own = new LeaderElectionRecord("a", Duration.ofSeconds(6), now, now, 1);
+      assertThatThrownBy(() -> lease.update(client, own)).hasMessageContaining("Conflict");
+    }
+  }
+
   private Leadership candidate(String pod, Supplier<AutoCloseable> reconcilers) {
     var settings =
         Settings.from(
@@ -275,6 +293,13 @@ class LeadershipTest {
 
   private Lease lease() {
     return client().leases().inNamespace(NAMESPACE).withName(Leadership.LEASE).get();
+  }
+
+  private void renewEachSecond(String holder, int times) {
+    for (int i = 0; i < times; i++) {
+      writeLease(holder, ZonedDateTime.now(ZoneOffset.UTC));
+      sleep(Duration.ofSeconds(1));
+    }
   }
 
   private void writeLease(String holder, ZonedDateTime renewed) {
