@@ -3,8 +3,9 @@
 
 # Before the first FROM: the training has to run with the options of the image, object layout above all.
 # Heap: what a collector once touched stays resident, and young space is touched whole. So it starts at
-# 12 MiB, young is 6, and it grows and shrinks with what is alive (some 12 MiB, and 8 more with 5 000
+# 12 MiB, young is 4, and it grows and shrinks with what is alive (some 12 MiB, and 8 more with 5 000
 # Nodes), never over 96. It gives memory back after one full collection, not after several.
+# MarkSweepDeadRatio and SoftRefLRUPolicyMSPerMB: such a collection leaves no garbage and no caches of reflection.
 # ArchiveRelocationMode=0: the AOT cache is mapped where it was written for. Anywhere else the JVM changes
 # nearly all of its pages, which costs 22 MiB and more (ADR 0035).
 # Compact headers: an eighth less of it. C1: less code, and compiled sooner; a reconciler has no hot
@@ -22,7 +23,8 @@
 # Protobuf still uses what the JDK warns about, at every start. That a cache does not fit is told by
 # the operator, in one line of its log instead of four of the JVM's.
 ARG JVM_OPTIONS="\
--XX:+UseSerialGC -Xms12m -Xmn6m -Xmx96m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps \
+-XX:+UseSerialGC -Xms12m -Xmn4m -Xmx96m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps \
+-XX:MarkSweepDeadRatio=0 -XX:SoftRefLRUPolicyMSPerMB=0 \
 -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 \
 -XX:ReservedCodeCacheSize=16m -XX:TrimNativeHeapInterval=15000 \
 -Djdk.virtualThreadScheduler.parallelism=8 -Djdk.httpclient.keepalivetimeout=60 \

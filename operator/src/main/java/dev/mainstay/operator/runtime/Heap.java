@@ -18,7 +18,7 @@ final class Heap {
   /** Later, only a roll-out leaves much that is not needed any more. */
   private static final int ROUNDS_PER_CLEARANCE = 32;
 
-  private static final long SMALL = 4 << 20;
+  private static final long SMALL = 1 << 20;
 
   private Heap() {}
 
@@ -36,8 +36,9 @@ final class Heap {
         // After rounds 1, 2, 4, 8 and so on, and then at an even pace.
         if (Integer.bitCount(round) == 1 || round % ROUNDS_PER_CLEARANCE == 0) {
           clear.run();
-        }
-        if (ManagementFactory.getMemoryPoolMXBeans().stream().anyMatch(Heap::isFullOfGarbage)) {
+          System.gc();
+        } else if (ManagementFactory.getMemoryPoolMXBeans().stream()
+            .anyMatch(Heap::isFullOfGarbage)) {
           System.gc();
         }
       }
@@ -60,6 +61,6 @@ final class Heap {
    * @param alive what was left after the last collection; 0 if there was none
    */
   static boolean isWorthIt(long used, long alive) {
-    return used > alive + alive / 4 + SMALL;
+    return used > alive + alive / 8 + SMALL;
   }
 }

@@ -11,12 +11,12 @@ class HeapTest {
   @CsvSource({
     // The start of the process leaves much garbage.
     "20, 0, true",
-    "3, 0, false",
+    "1, 0, false",
     "14, 12, false",
-    "20, 12, true",
+    "15, 12, true",
     // With many Nodes more is alive, and more may gather before it is worth the pause.
     "28, 24, false",
-    "36, 24, true"
+    "29, 24, true"
   })
   void heapIsCollectedIfThatFreesMuch(long used, long alive, boolean worthIt) {
     assertThat(Heap.isWorthIt(used << 20, alive << 20)).isEqualTo(worthIt);

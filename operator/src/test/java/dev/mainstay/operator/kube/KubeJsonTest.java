@@ -1,0 +1,44 @@
+package dev.mainstay.operator.kube;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.WatchEvent;
+import org.junit.jupiter.api.Test;
+
+class KubeJsonTest {
+  private final KubeJson json = new KubeJson();
+
+  @Test
+  void podOfWatchHasEverythingExceptManagedFields() {
+    // When
+    Pod pod =
+        watched(
+            """
+            "metadata": {"name": "lb-a", "managedFields": [{"manager": "kubelet"}]},
+            "spec": {"nodeName": "cp-1"}
+            """);
+
+    // Then
+    assertThat(pod.getSpec().getNodeName()).isEqualTo("cp-1");
+    assertThat(pod.getMetadata().getManagedFields()).isEmpty();
+    assertThat(json.asJson(pod)).contains("lb-a").doesNotContain("managedFields");
+  }
+
+  @Test
+  void onlyMetadataOfBookmarkIsConverted() {
+    // When
+    Pod pod = watched("\"metadata\": {\"resourceVersion\": \"7\"}, \"spec\": {}");
+
+    // Then
+    assertThat(pod.getMetadata().getResourceVersion()).isEqualTo("7");
+    assertThat(pod.getSpec()).isNull();
+  }
+
+  /** Takes the same two steps as the client. */
+  private Pod watched(String fields) {
+    String event =
+        "{\"object\": {\"apiVersion\": \"v1\", \"kind\": \"Pod\", %s}}".formatted(fields);
+    return json.convertValue(json.unmarshal(event, WatchEvent.class).getObject(), Pod.class);
+  }
+}
