@@ -38,8 +38,8 @@ public record Holders(
     Set<String> replicas,
     Set<String> dead) {
   /**
-   * The prober starts an attempt every 40 ms. Two seconds without one mean that the prober is
-   * stuck.
+   * The prober starts an attempt at least once a second. Two seconds without one mean that the
+   * prober is stuck.
    */
   private static final Duration FRESH_ANSWER = Duration.ofSeconds(2);
 

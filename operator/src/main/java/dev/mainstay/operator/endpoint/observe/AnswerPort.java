@@ -2,17 +2,16 @@ package dev.mainstay.operator.endpoint.observe;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.channels.SocketChannel;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
-/** Asks {@code /whoami} on the answer port of one virtual IP. For one thread. */
-final class AnswerPort implements VipWatch.Line, AutoCloseable {
+/** Asks {@code /whoami} on the answer port of one virtual IP. */
+final class AnswerPort implements VipWatch.Line {
   /**
    * This is shorter than the kernel's first SYN retry, which comes after 1 s. So a lost SYN counts
    * as a failed attempt.
@@ -25,7 +24,6 @@ final class AnswerPort implements VipWatch.Line, AutoCloseable {
   private final InetSocketAddress target;
   private final ExecutorService threads;
   private final LongSupplier nanos;
-  private @Nullable SocketChannel touching;
 
   /** {@code threads}: one virtual thread per task. */
   AnswerPort(InetSocketAddress target, ExecutorService threads, LongSupplier nanos) {
@@ -37,40 +35,31 @@ final class AnswerPort implements VipWatch.Line, AutoCloseable {
   /**
    * HAProxy does not notice this connection ({@code defer-accept}), because no request follows. The
    * kernel answers for it, as long as it listens.
+   *
+   * <p>The connection ends at once. If its reset came after that HAProxy has stopped, Linux would
+   * consider the queue of the other one full for ever (ADR 0049).
    */
   @Override
-  public void touch() {
-    try {
-      SocketChannel connection = SocketChannel.open();
-      touching = connection;
-      connection.configureBlocking(false);
+  public boolean touch(Duration patience) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
       // It ends with a reset, so neither side has to remember it.
-      connection.setOption(StandardSocketOptions.SO_LINGER, 0);
-      connection.connect(target);
-    } catch (IOException e) {
-      close(); // touched() returns false
-    }
-  }
-
-  /** Does not block: one wake-up of the thread takes the result and touches again. */
-  @Override
-  public boolean touched() {
-    try {
-      return touching != null && touching.finishConnect();
+      socket.setSoLinger(true, 0);
+      socket.connect(target, Math.toIntExact(patience.toMillis()));
+      return true;
     } catch (IOException e) {
       return false;
-    } finally {
-      close();
     }
   }
 
   @Override
   public Future<VipWatch.Answer> ask() {
-    return threads.submit(
-        () -> {
-          long started = nanos.getAsLong();
-          return new VipWatch.Answer(started, answerSince(started));
-        });
+    return threads.submit(this::askAndWait);
+  }
+
+  @Override
+  public VipWatch.Answer askAndWait() {
+    long started = nanos.getAsLong();
+    return new VipWatch.Answer(started, answerSince(started));
   }
 
   private Optional<String> answerSince(long started) {
@@ -80,20 +69,6 @@ final class AnswerPort implements VipWatch.Line, AutoCloseable {
       return answer.status() == 200 ? firstWord(answer.body()) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // all failures count as no answer
-    }
-  }
-
-  /** Ends the connection of the last touch. */
-  @Override
-  public void close() {
-    SocketChannel ended = touching;
-    touching = null;
-    if (ended != null) {
-      try {
-        ended.close();
-      } catch (IOException e) {
-        // nobody uses it any more
-      }
     }
   }
 

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 
 /** Watches one virtual IP in a thread of its own. */
 final class VipProber implements AutoCloseable {
-  private final AnswerPort port;
   private final VipWatch watch;
   private final Clock clock;
   private final LongSupplier nanos;
@@ -28,12 +27,11 @@ final class VipProber implements AutoCloseable {
       LongSupplier nanos,
       Consumer<Transition> onTransition,
       Runnable onOutage) {
-    this.port = new AnswerPort(new InetSocketAddress(address, port), threads, nanos);
     this.watch =
         new VipWatch(
             new OutageTracker(address, viewpoint.get().self()),
             viewpoint,
-            this.port,
+            new AnswerPort(new InetSocketAddress(address, port), threads, nanos),
             nanos.getAsLong(),
             onTransition,
             onOutage);
@@ -55,14 +53,12 @@ final class VipProber implements AutoCloseable {
 
   private void rounds() {
     Runnable question = () -> watch.ask(nanos.getAsLong(), clock.instant());
-    try (port) {
-      while (!closed) {
-        long pause = watch.pause(nanos.getAsLong());
-        if (pause > 0) {
-          LockSupport.parkNanos(pause);
-        } else {
-          round.run(question);
-        }
+    while (!closed) {
+      long pause = watch.pause(nanos.getAsLong());
+      if (pause > 0) {
+        LockSupport.parkNanos(pause);
+      } else {
+        round.run(question);
       }
     }
   }

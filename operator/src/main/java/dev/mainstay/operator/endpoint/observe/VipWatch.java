@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * it asks closely: a question on a new connection each time, without waiting for earlier answers.
  * Otherwise it would ask least often during an outage, when the answer matters most.
  *
- * <p>It does not sleep and starts no thread, so tests can run it in simulated time. For one thread,
- * except {@link #view}.
+ * <p>It does not sleep itself and starts no thread, so tests can run it in simulated time. For one
+ * thread, except {@link #view}.
  */
 final class VipWatch {
   /**
@@ -46,14 +47,16 @@ final class VipWatch {
 
   /** Ways to reach the virtual IP. None of them throws if there is no answer. */
   interface Line {
-    /** Starts a new connection, on which nothing will be asked. */
-    void touch();
-
-    /** Ends the connection of the last touch. Returns whether it was accepted. */
-    boolean touched();
+    /**
+     * Opens a connection and ends it without a question. Returns whether it was accepted in time.
+     */
+    boolean touch(Duration patience);
 
     /** Asks for the holder on a new connection. */
     Future<Answer> ask();
+
+    /** The same, but waits for the answer. That needs no other thread. */
+    Answer askAndWait();
   }
 
   /**
@@ -85,9 +88,6 @@ final class VipWatch {
    * Questions on new connections whose answers have not been taken, in the order of their start.
    */
   private final Queue<Question> questions = new ArrayDeque<>();
-
-  /** The last touch, as it counts if it was accepted. */
-  private @Nullable Attempt touch;
 
   /** A failed attempt after a good one. It counts if the next one fails as well. */
   private @Nullable Attempt doubtful;
@@ -146,10 +146,15 @@ final class VipWatch {
     takeAnswers(now);
     Optional<String> holder = tracker.holder();
     if (holder.isPresent() && atRest(now)) {
-      next = now + pauseAtRest(holder.get()).toNanos();
+      Viewpoint from = viewpoint.get();
+      if (from.self().equals(holder.get())) {
+        askOwnNode(now, at);
+        return;
+      }
+      Duration pause = from.counts(holder.get()) ? AT_REST : AT_REST_WITHOUT_NEED;
+      next = now + pause.toNanos();
       if (now - asked < QUESTION_AT_REST.toNanos()) {
-        touch = new Attempt(now, at, holder.get());
-        line.touch();
+        accept(new Attempt(now, at, line.touch(pause) ? holder.get() : null), now);
         return;
       }
     }
@@ -158,12 +163,12 @@ final class VipWatch {
   }
 
   /** On the holder itself, the kernel would answer each touch even without a network. */
-  private Duration pauseAtRest(String holder) {
-    Viewpoint from = viewpoint.get();
-    if (from.self().equals(holder)) {
-      return QUESTION_AT_REST;
+  private void askOwnNode(long now, Instant at) {
+    questions.add(new Question(now, at, CompletableFuture.completedFuture(line.askAndWait())));
+    takeAnswers(now);
+    if (atRest(now)) {
+      next = now + Beat.REPLICA.after(at).toNanos();
     }
-    return from.counts(holder) ? AT_REST : AT_REST_WITHOUT_NEED;
   }
 
   private boolean atRest(long now) {
@@ -171,12 +176,6 @@ final class VipWatch {
   }
 
   private void takeAnswers(long now) {
-    Attempt touched = touch;
-    if (touched != null) {
-      touch = null;
-      boolean good = line.touched();
-      accept(good ? touched : new Attempt(touched.startedNanos(), touched.startedAt(), null), now);
-    }
     while (!questions.isEmpty() && questions.element().answer().isDone()) {
       Attempt attempt = questions.remove().attempt();
       // On a busy machine, threads may overtake each other.

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,7 +11,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,6 @@ class AnswerPortTest {
 
   @AfterEach
   void close() throws IOException {
-    port.close();
     server.close();
     threads.shutdownNow();
   }
@@ -56,9 +55,7 @@ class AnswerPortTest {
   }
 
   private boolean touch() {
-    port.touch();
-    LockSupport.parkNanos(VipWatch.AT_REST.toNanos());
-    return port.touched();
+    return port.touch(AnswerPort.TIMEOUT);
   }
 
   @Test
@@ -88,8 +85,21 @@ class AnswerPortTest {
     assertThat(answer.holder()).isEmpty();
   }
 
+  /** A connection that outlives its HAProxy damages the queue of the other one (ADR 0049). */
   @Test
-  void nothingWasTouchedBeforeTheFirstTouch() {
-    assertThat(port.touched()).isFalse();
+  void touchLeavesNoConnectionOpen() throws IOException {
+    try (var other = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      // Given
+      var address = (InetSocketAddress) other.getLocalSocketAddress();
+
+      // When
+      var _ = new AnswerPort(address, threads, System::nanoTime).touch(AnswerPort.TIMEOUT);
+
+      // Then
+      try (Socket touched = other.accept()) {
+        touched.setSoTimeout(5000);
+        assertThatThrownBy(() -> touched.getInputStream().read()).hasMessageContaining("reset");
+      }
+    }
   }
 }

@@ -47,8 +47,7 @@ final class SimulatedVip implements VipWatch.Line {
   private final List<Waiting> waiting = new ArrayList<>();
   private final VipWatch watch;
   private long now;
-  private long touched;
-  private long accepted;
+  private boolean moved;
 
   SimulatedVip() {
     holders.put(now, Optional.of("a"));
@@ -64,6 +63,7 @@ final class SimulatedVip implements VipWatch.Line {
 
   /** This node answers from now on. A connection that is being opened breaks. */
   void holder(String node) {
+    moved = holders.floorEntry(now).getValue().isPresent();
     holders.put(now, Optional.of(node));
   }
 
@@ -86,16 +86,18 @@ final class SimulatedVip implements VipWatch.Line {
   }
 
   @Override
-  public void touch() {
+  public boolean touch(Duration patience) {
     touches++;
-    touched = now;
-    accepted = now + delay.get().toNanos();
+    return delay.get().compareTo(patience) <= 0
+        && holders.floorEntry(now).getValue().isPresent()
+        && !brokenByMove();
   }
 
-  @Override
-  public boolean touched() {
-    boolean broken = holders.floorKey(accepted) > touched;
-    return !broken && accepted <= now && holders.floorEntry(touched).getValue().isPresent();
+  /** The first connection after a move fails, as if it had been opened during the move. */
+  private boolean brokenByMove() {
+    boolean broken = moved;
+    moved = false;
+    return broken;
   }
 
   @Override
@@ -106,11 +108,28 @@ final class SimulatedVip implements VipWatch.Line {
     return question.answer();
   }
 
+  @Override
+  public VipWatch.Answer askAndWait() {
+    questions++;
+    Optional<String> holder = holders.floorEntry(now).getValue();
+    var answer = new VipWatch.Answer(now, holder);
+    now += answerTime(holder).toNanos();
+    return answer;
+  }
+
+  /** Age of the newest attempt that the watch shows. */
+  Duration ageOfView() {
+    return Duration.between(watch.view().lastAttempt(), START.plusNanos(now));
+  }
+
+  private Duration answerTime(Optional<String> holder) {
+    return holder.isPresent() || refuses ? delay.get() : AnswerPort.TIMEOUT;
+  }
+
   private boolean answers(Waiting question) {
     Optional<String> holder =
         now < question.start() ? Optional.empty() : holders.floorEntry(question.start()).getValue();
-    Duration wait = holder.isPresent() || refuses ? delay.get() : AnswerPort.TIMEOUT;
-    return now >= question.start() + wait.toNanos()
+    return now >= question.start() + answerTime(holder).toNanos()
         && question.answer().complete(new VipWatch.Answer(question.start(), holder));
   }
 }

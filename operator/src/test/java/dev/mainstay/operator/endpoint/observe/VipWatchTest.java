@@ -80,6 +80,19 @@ class VipWatchTest {
     assertThat(vip.seen.getFirst().outageMillis()).as("seed %d", seed).isZero();
   }
 
+  /** After two seconds, the conditions would say that the address was not probed. */
+  @RepeatedTest(20)
+  void viewOfReplicaOnHolderIsRecent() {
+    // Given
+    vip.holder("c");
+
+    // When
+    vip.pass(MINUTE.plus(upTo(1000)));
+
+    // Then
+    assertThat(vip.ageOfView()).as("seed %d", seed).isLessThan(Duration.ofMillis(1100));
+  }
+
   @RepeatedTest(100)
   void slowAnswersAreNoOutage() {
     // Given
