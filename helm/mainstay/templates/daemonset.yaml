@@ -85,7 +85,7 @@ spec:
         env:
         - {name: FROM, value: /host/etcd}
         - {name: TO, value: /run/mainstay/etcd}
-        - {name: INTERVAL, value: "10"}
+        - {name: INTERVAL, value: "30"}
         - {name: CA, value: {{ $certificates.ca | quote }}}
         - {name: CERTIFICATE, value: {{ $certificates.certificate | quote }}}
         - {name: KEY, value: {{ $certificates.key | quote }}}

@@ -206,6 +206,12 @@ public final class Agent {
     return wait.look() || keep.look();
   }
 
+  /** Whether the configuration in force has work for {@link #await}. */
+  public boolean mayPass() {
+    KeepalivedText active = machine.files().active();
+    return active.awaits() || !active.keeps().isEmpty();
+  }
+
   /** A connection proves nothing, because the kernel accepts it for a frozen process, too. */
   private String askKubeVip(int network, String path) {
     return machine.node().ask("127.0.0.1", machine.slot().kubeVipPort(network), path, PATIENCE);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
+import dev.mainstay.operator.endpoint.observe.Beat;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.token.TokenSecret;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 /** Runs the reconcilers while this replica leads. */
 final class Reconcilers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reconcilers.class);
-  private static final long PEER_PAUSE_MILLIS = 1000;
   private static final int ROUNDS_PER_TOKEN_LOOK = 60;
 
   /** The first resource is often created after the operator, and the CRDs may be replaced later. */
@@ -88,7 +88,7 @@ final class Reconcilers implements AutoCloseable {
                         tokenGuard.run(token::keep);
                       }
                       peerGuard.run(() -> askPeers.accept(endpoints.peerAddresses(ownAddress)));
-                      Thread.sleep(PEER_PAUSE_MILLIS);
+                      Thread.sleep(Beat.LEADER.after(endpoint.clock().instant()));
                     }
                   } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();

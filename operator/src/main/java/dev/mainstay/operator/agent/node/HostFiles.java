@@ -16,12 +16,13 @@ import java.util.regex.Pattern;
 public record HostFiles(Path tokens, Path kubelet) {
   private static final Pattern SERVER = Pattern.compile("^ *server: *(.*)$", Pattern.MULTILINE);
   private static final Pattern UNUSUAL = Pattern.compile("[^A-Za-z0-9.:/_\\[\\]-]");
+  private static final Pattern SPACE = Pattern.compile("\\s+");
   private static final int LONGEST = 200;
 
   /** Without the file, nobody from another host may read the status. */
   public List<String> acceptedTokens() {
     String text = RunFolder.read(tokens);
-    return text == null || text.isBlank() ? List.of() : List.of(text.strip().split("\\s+", -1));
+    return text == null || text.isBlank() ? List.of() : List.of(SPACE.split(text.strip(), -1));
   }
 
   /** The API server's URL in the kubelet's configuration; empty text if it is unknown. */

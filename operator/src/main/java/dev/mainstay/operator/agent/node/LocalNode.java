@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,14 +115,9 @@ public final class LocalNode implements Node {
 
   @Override
   public char processState(long pid) {
-    try {
-      String stat =
-          Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
-      // The name of the program is in brackets, and may contain some.
-      return stat.charAt(stat.lastIndexOf(')') + 2);
-    } catch (IOException | StringIndexOutOfBoundsException e) {
-      return ' ';
-    }
+    String stat = RunFolder.read(Path.of("/proc/" + pid + "/stat"));
+    // The name of the program is in brackets, and may contain some.
+    return stat == null || stat.isEmpty() ? ' ' : stat.charAt(stat.lastIndexOf(')') + 2);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.rules.Keepalived;
 import dev.mainstay.operator.agent.rules.Keepalived.Task;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.rules.VrrpState;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * outlives both containers.
  */
 public final class RunFolder {
+  private static final int CHUNK = 1024;
+  private static final Pattern PID = Pattern.compile("\\d{1,9}");
+
   private final Path folder;
   private String text = "";
   private KeepalivedText active = KeepalivedText.NONE;
@@ -143,7 +148,7 @@ public final class RunFolder {
 
   private Task task(Node node, String file) {
     String pid = read(folder.resolve(file));
-    if (pid == null || !pid.strip().matches("\\d{1,9}")) {
+    if (pid == null || !PID.matcher(pid.strip()).matches()) {
       return Task.NONE;
     }
     long number = Long.parseLong(pid.strip());
@@ -234,8 +239,14 @@ public final class RunFolder {
 
   /** Null if the file does not exist or cannot be read. */
   static @Nullable String read(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    // The agent reads twenty files a second, and Files.readString runs much more code for each.
+    try (var in = new FileInputStream(file.toFile())) {
+      var text = new StringBuilder();
+      byte[] chunk = new byte[CHUNK];
+      for (int got = in.read(chunk); got >= 0; got = in.read(chunk)) {
+        text.append(new String(chunk, 0, got, StandardCharsets.ISO_8859_1));
+      }
+      return text.toString();
     } catch (IOException e) {
       return null;
     }

@@ -82,7 +82,6 @@ public final class PageServer implements AutoCloseable {
     this.server = ServerSocketChannel.open(StandardProtocolFamily.INET).socket();
     server.setReuseAddress(true);
     server.bind(at, BACKLOG);
-    server.setSoTimeout(TICK_MILLIS);
   }
 
   public int port() {
@@ -94,6 +93,7 @@ public final class PageServer implements AutoCloseable {
     long tick = millis.getAsLong();
     while (!server.isClosed()) {
       try {
+        server.setSoTimeout(untilNextEnd());
         accept(server.accept());
       } catch (SocketTimeoutException e) {
         // Time to look at the connections.
@@ -106,6 +106,22 @@ public final class PageServer implements AutoCloseable {
         connections.stream().filter(c -> now >= c.end).forEach(this::end);
       }
     }
+  }
+
+  /**
+   * Milliseconds for which no connection has to be ended. A request that begins meanwhile has at
+   * least as long. With many connections, looking at all of them would cost more than waking up.
+   */
+  private int untilNextEnd() {
+    if (connections.size() > FREQUENT) {
+      return TICK_MILLIS;
+    }
+    long now = millis.getAsLong();
+    long left = REQUEST_MILLIS;
+    for (Connection connection : connections) {
+      left = Math.min(left, connection.end - now);
+    }
+    return (int) Math.max(TICK_MILLIS, left);
   }
 
   private void end(Connection connection) {

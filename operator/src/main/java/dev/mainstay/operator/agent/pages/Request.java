@@ -17,8 +17,8 @@ public record Request(String method, String path, String authorization, boolean 
    * @param head all lines before the empty one
    */
   static Optional<Request> parse(String head) {
-    String[] lines = head.split("\r?\n", -1);
-    String[] first = lines[0].split(" ", -1);
+    String[] lines = head.split("\n", -1);
+    String[] first = lines[0].stripTrailing().split(" ", -1);
     if (first.length != 3 || !first[2].startsWith("HTTP/1.") || !first[1].startsWith("/")) {
       return Optional.empty();
     }

@@ -70,7 +70,8 @@ public record RedirectTable(PortSlot slot) {
 
   /**
    * One line that renews the entries. They end three seconds after the agent has stopped. Adding an
-   * entry that exists does not renew it, and deleting one that does not exist is an error.
+   * entry that exists does not renew it, so the set is emptied first. A line is one transaction: no
+   * packet sees the empty set.
    */
   public String renew(List<Vip> vips, int clientPort) {
     var file = new ConfigWriter();
@@ -84,11 +85,9 @@ public record RedirectTable(PortSlot slot) {
                 port(clientPort),
                 word(" timeout 3s };"));
         file.line(word("add element ip"), table(), entry);
-        file.line(word("delete element ip"), table(), entry);
-        file.line(word("add element ip"), table(), entry);
       }
     }
-    return file.text().replace('\n', ' ').strip();
+    return (flush() + "; " + file.text().replace('\n', ' ')).strip();
   }
 
   /** Removes all entries. The API server of this node then answers. */

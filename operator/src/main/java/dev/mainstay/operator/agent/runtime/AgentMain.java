@@ -12,11 +12,13 @@ import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.agent.pages.NodePages;
 import dev.mainstay.operator.agent.pages.PageServer;
 import dev.mainstay.operator.agent.rules.ReportJson;
+import dev.mainstay.operator.endpoint.observe.Beat;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.plan.PortSlot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -25,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * nobody else watches keepalived.
  */
 public final class AgentMain {
-  private static final long ROUND_MILLIS = 1000;
+  private static final long RETRY_MILLIS = 1000;
 
   /** Between two looks whether keepalived works. */
   private static final long WATCH_MILLIS = 250;
@@ -155,7 +157,7 @@ public final class AgentMain {
                     log(name + ": " + complaint);
                   }
                 }
-                clock.sleep(ROUND_MILLIS);
+                clock.sleep(RETRY_MILLIS);
               }
             });
   }
@@ -178,13 +180,20 @@ public final class AgentMain {
 
   /** Waits for the next round or the next change, whichever comes first. */
   private void pause() {
-    long end = clock.millis() + ROUND_MILLIS;
-    for (long left = ROUND_MILLIS; left > 0; left = end - clock.millis()) {
-      boolean soon = agent.await() || !agent.isKeepalivedFine();
-      if (changes.await(Math.min(left, soon ? LOOK_MILLIS : WATCH_MILLIS))) {
+    long end = clock.millis() + Beat.AGENT.after(Instant.now()).toMillis();
+    boolean mayPass = true;
+    while (true) {
+      boolean soon = (mayPass && agent.await()) || !agent.isKeepalivedFine();
+      mayPass = mayPass && agent.mayPass(); // only a round changes the configuration
+      long left = Math.max(0, end - clock.millis());
+      long look = soon ? LOOK_MILLIS : WATCH_MILLIS;
+      if (changes.await(Math.min(left, look))) {
         return;
       }
       agent.watchKeepalived();
+      if (left <= look) {
+        return;
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ final class Connection implements AutoCloseable {
   /** Many times the size of an ordinary answer. */
   private static final int LONGEST_BODY = 1 << 20;
 
-  private final Socket socket = new Socket();
+  private final Socket socket = new Socket(Proxy.NO_PROXY);
   private final LongSupplier nanos;
 
   /**

@@ -40,7 +40,7 @@ public final class Connections {
   public Optional<String> page(
       InetSocketAddress server, String path, String headers, Duration patience) {
     String request =
-        "GET %s HTTP/1.1\r\nHost: %s\r\n%s\r\n".formatted(path, server.getHostString(), headers);
+        "GET " + path + " HTTP/1.1\r\nHost: " + server.getHostString() + "\r\n" + headers + "\r\n";
     long end = nanos.getAsLong() + patience.toNanos();
     closeUnused();
     Idle kept = idle.remove(server);

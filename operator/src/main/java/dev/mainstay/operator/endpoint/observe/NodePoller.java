@@ -3,14 +3,12 @@ package dev.mainstay.operator.endpoint.observe;
 import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
 import dev.mainstay.operator.kube.LoopGuard;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** Reads one node's {@code /status} every second. */
 final class NodePoller implements AutoCloseable {
-  static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final String address;
   private final int port;
@@ -56,7 +54,7 @@ final class NodePoller implements AutoCloseable {
       if (sight.differsFrom(before)) {
         round.run(onChange);
       }
-      LockSupport.parkNanos(INTERVAL.toNanos());
+      LockSupport.parkNanos(Beat.REPLICA.after(clock.instant()).toNanos());
     }
   }
 

@@ -22,6 +22,9 @@ record SteadyInterfaces(List<Nic> steady, List<Nic> newest, int repeats) {
   static final int ENOUGH = 10;
 
   SteadyInterfaces next(List<Nic> reported) {
+    if (repeats == ENOUGH && reported.equals(newest)) {
+      return this;
+    }
     boolean same = own(reported).equals(own(newest));
     int times = same ? Math.min(repeats + 1, ENOUGH) : 1;
     return steady.isEmpty() || own(reported).equals(own(steady)) || times == ENOUGH

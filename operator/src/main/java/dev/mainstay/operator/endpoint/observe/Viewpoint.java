@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,7 +20,8 @@ record Viewpoint(String self, List<String> successors) {
    * one could.
    */
   boolean counts(String holder) {
-    List<String> backups = successors.stream().filter(node -> !node.equals(holder)).toList();
+    List<String> backups = new ArrayList<>(successors);
+    backups.remove(holder);
     boolean next = backups.size() > 1 && backups.getFirst().equals(self);
     return !self.equals(holder) && !next;
   }

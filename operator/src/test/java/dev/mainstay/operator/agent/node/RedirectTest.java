@@ -86,7 +86,7 @@ class RedirectTest {
   @Test
   void errorOfNftIsReported() {
     // Given
-    node.outputs.put("nft add", "Error: No such file or directory");
+    node.outputs.put("nft flush", "Error: No such file or directory");
     node.outputs.put(
         "nft -f -", "Error: Could not process rule: Operation not permitted\ntable ip\n  ^^");
 

@@ -34,8 +34,7 @@ class RedirectTableTest {
                 List.of(new Vip("192.0.2.100/32", "eth0"), new Vip("2001:db8::1/128", "eth0")),
                 6443))
         .isEqualTo(
-            "add element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 3s };"
-                + " delete element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 3s };"
+            "flush set ip mainstay_1 redirected;"
                 + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 3s };");
   }
 

@@ -107,6 +107,9 @@ public final class HaproxyRenderer {
           file.line(word("spread-checks 5"));
           // The first checks begin within a second, because servers count as up until then.
           file.line(word("max-spread-checks 1s"));
+          // Only health checks use TLS here, and they carry no secret. OpenSSL's first choice, a
+          // post-quantum key exchange, would only cost CPU time.
+          file.line(word("ssl-default-server-curves X25519:P-256:P-384"));
         },
         word("global"));
   }
