@@ -132,7 +132,9 @@ final class Leadership implements AutoCloseable {
   private void keepDeadline() {
     try {
       // If the lease has this replica's name from an earlier session, the first write is to come.
-      Thread.sleep(RETRY_PERIOD);
+      if (!lease.wasWritten()) {
+        Thread.sleep(RETRY_PERIOD);
+      }
       while (!over) {
         Duration left = RENEW_DEADLINE.minus(lease.sinceRenewal());
         Thread.sleep(left.plusMillis(1));

@@ -77,6 +77,11 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
     return Duration.ofNanos(System.nanoTime() - renewed);
   }
 
+  /** Whether this object has ever written the lease. */
+  boolean wasWritten() {
+    return renewed != 0;
+  }
+
   /** Whether the API server no longer answers, or cannot reach etcd. */
   boolean serverLost() {
     return failures >= MAX_FAILURES || System.nanoTime() - answered > PATIENCE.toNanos();
