@@ -93,9 +93,9 @@ final class SimulatedVip implements VipWatch.Line {
         && !brokenByMove();
   }
 
-  /** The first connection after a move fails, as if it had been opened during the move. */
+  /** A connection soon after a move fails, as if it had been opened during the move. */
   private boolean brokenByMove() {
-    boolean broken = moved;
+    boolean broken = moved && now - holders.lastKey() < VipWatch.AT_REST.toNanos() / 2;
     moved = false;
     return broken;
   }
