@@ -21,7 +21,9 @@ public final class Guard {
   /** Asks keepalived to write its data. This is SIGRTMIN+2. */
   static final String ASK = "36";
 
-  private static final int ASK_EVERY_MILLIS = 900;
+  /** Well below a second, so that the round after a late one asks as well. */
+  private static final int ASK_EVERY_MILLIS = 600;
+
   private static final int MUTE_MILLIS = 2000;
   private static final long NEVER = -1;
 
@@ -94,7 +96,7 @@ public final class Guard {
       actions.add(new ClearAnswer());
     }
     String found = "";
-    if (unanswered != NEVER && look.millis() - unanswered >= MUTE_MILLIS) {
+    if (unanswered != NEVER && look.hasPassed(MUTE_MILLIS, unanswered)) {
       if (keepalived.room()) {
         found = MUTE;
         badSince = unanswered;

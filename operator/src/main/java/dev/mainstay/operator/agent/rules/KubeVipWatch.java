@@ -121,6 +121,6 @@ public final class KubeVipWatch {
   private boolean isSilent(Look look, Vip vip) {
     Integer network = look.active().networks().get(vip.address());
     long last = network == null ? look.millis() : answered.getOrDefault(network, look.millis());
-    return look.millis() - last >= look.active().graceMillis();
+    return look.hasPassed(look.active().graceMillis(), last);
   }
 }

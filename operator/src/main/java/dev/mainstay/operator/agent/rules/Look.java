@@ -21,6 +21,10 @@ public record Look(
     Keepalived keepalived,
     List<Link> links,
     Map<String, LoadBalancer> loadBalancers) {
+
+  /** Rounds begin at full seconds, but take their looks some milliseconds earlier or later. */
+  private static final int JITTER_MILLIS = 50;
+
   public Look {
     states = Map.copyOf(states);
     links = List.copyOf(links);
@@ -58,5 +62,13 @@ public record Look(
   public boolean lends(Vip vip) {
     return links.stream()
         .anyMatch(link -> link.loopback() && link.addresses().contains(vip.cidr()));
+  }
+
+  /**
+   * Whether this time has passed since an earlier look. Waiting for the last milliseconds would
+   * cost a round.
+   */
+  boolean hasPassed(long time, long since) {
+    return millis - since >= time - JITTER_MILLIS;
   }
 }

@@ -30,7 +30,7 @@ public final class Retirement {
           new Log("kube-vip moves the virtual IPs now: keepalived stops"),
           new Signal(keepalived.pid(), "TERM"));
     }
-    if (look.millis() - since < PATIENCE_MILLIS) {
+    if (!look.hasPassed(PATIENCE_MILLIS, since)) {
       return List.of();
     }
     List<Action> actions = new ArrayList<>();

@@ -28,7 +28,7 @@ public final class Strays {
     if (since == NEVER) {
       since = look.millis();
     }
-    if (look.millis() - since < PATIENCE_MILLIS) {
+    if (!look.hasPassed(PATIENCE_MILLIS, since)) {
       return List.of();
     }
     since = NEVER;

@@ -64,6 +64,24 @@ class GuardTest {
   }
 
   @Test
+  void lookThatIsMillisecondsEarlyFindsKeepalivedMute() {
+    // When
+    List.of(1004L, 2004L, 3003L).forEach(millis -> guard.next(at(millis).look()));
+
+    // Then
+    assertThat(guard.fault()).isEqualTo("keepalived is mute");
+  }
+
+  @Test
+  void roundAfterLateOneAsksAgain() {
+    // Given
+    guard.next(at(1300).look());
+
+    // When, Then
+    assertThat(guard.next(at(2000).look())).containsExactly(ASK);
+  }
+
+  @Test
   void keepalivedIsAskedAboutOnceASecond() {
     assertThat(guard.next(at(1000).look())).containsExactly(ASK);
     assertThat(guard.next(at(1500).answered().look())).containsExactly(new ClearAnswer());
