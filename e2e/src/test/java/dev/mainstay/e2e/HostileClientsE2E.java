@@ -27,7 +27,7 @@ class HostileClientsE2E {
   private static final Duration ATTACK = Duration.ofSeconds(30);
 
   @ParameterizedTest
-  @ValueSource(ints = {9443, 9444, 9430})
+  @ValueSource(ints = {9443, 9444, 9430, 9440})
   void otherClientsAreNotAffected(int port) {
     List<String> effects = new ArrayList<>();
 
