@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # Starts keepalived on a clean kernel, and only with a configuration that the agent has accepted.
 # exec: keepalived itself must get SIGTERM, because it answers with a last advertisement of priority 0.
 set -eu
@@ -102,7 +102,9 @@ if ! $real_time true 2>/dev/null; then
   log "the kernel refuses real-time scheduling: on a saturated node keepalived may be late"
   real_time=
 fi
+# The check runs longer than its interval on purpose, and keepalived would say so every second.
+exec 2> >(exec grep --text --line-buffered -v -F 'check_load_balancer is already running' >&2)
 # shellcheck disable=SC2086
-exec $real_time keepalived --dont-fork --log-console --vrrp --use-file "$ACTIVE" \
+exec $real_time keepalived --dont-fork --log-console --no-syslog --vrrp --use-file "$ACTIVE" \
   --pid "$RUN/keepalived.pid" --vrrp_pid "$RUN/vrrp.pid" \
   --checkers_pid "$RUN/checkers.pid" --bfd_pid "$RUN/bfd.pid"

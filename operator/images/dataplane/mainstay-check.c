@@ -9,9 +9,10 @@
  * Without a fit load balancer the node may have the address all the same while FILE exists: the agent
  * makes it when no node has a load balancer that works and this node's own API server answers.
  *
- * keepalived starts this once a second, because a new process costs more than everything that is done
- * here. It asks once, and then waits for most of that second on the open connections: the end of a load
- * balancer closes them. When two looks in a row differ from what keepalived knows, it ends at once.
+ * keepalived starts this once a second, unless it still runs. A new process costs more than everything that
+ * is done here, so one run lasts five seconds while all is well (ADR 0050). It asks once a second, and in
+ * between it waits on the open connections: the end of a load balancer closes them. When two looks in a
+ * row differ from what keepalived knows, it ends at once.
  * A silent load balancer gets more looks while the node has too few processors for its work. It may just
  * be late, and if all nodes are in this state, the address would move from one to the next without end.
  */
@@ -27,8 +28,10 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The rest of keepalived's second is for a machine that is busy. */
-enum { MAX_PORTS = 4, WATCHING_MS = 800, UNFIT_PAUSE_MS = 400, PAUSE_MS = 50, SILENCE_MS = 650 };
+/* Length of a run. The rest of keepalived's second is for a machine that is busy. */
+enum { SHORT_RUN_MS = 800, LONG_RUN_MS = 4800 };
+
+enum { MAX_PORTS = 4, UNFIT_PAUSE_MS = 400, PAUSE_MS = 50, SILENCE_MS = 650 };
 
 /* Looks in a row that prove a change. Each look at a silent load balancer takes SILENCE_MS. */
 enum { PROOF = 2, PROOF_WHEN_BUSY = 6 };
@@ -40,6 +43,12 @@ static const char REQUEST[] = "HEAD /healthz HTTP/1.1\r\nHost: mainstay\r\n\r\n"
 /* There while keepalived knows that this node is not fit. Without it, a change is reported later. */
 static const char UNFIT_FILE[] = "/run/mainstay/unfit";
 
+/*
+ * Left by a run that found all well, and removed by the next one, which may then be long. After a run
+ * that was killed it is missing: keepalived may have counted a failure, and must hear the result soon.
+ */
+static const char CALM_FILE[] = "/run/mainstay/calm";
+
 struct twin {
   int port;
   int fd; /* -1 without a connection */
@@ -49,6 +58,13 @@ static long now_ms(void) {
   struct timespec t;
   clock_gettime(CLOCK_MONOTONIC, &t);
   return t.tv_sec * 1000L + t.tv_nsec / 1000000L;
+}
+
+/* The agent asks at each full second as well, and a load balancer that is awake answers for less CPU time. */
+static long until_full_second(void) {
+  struct timespec t;
+  clock_gettime(CLOCK_REALTIME, &t);
+  return 1000L - t.tv_nsec / 1000000L;
 }
 
 static int connected(struct twin *twin) {
@@ -118,11 +134,15 @@ static int changes_within(int count, const struct twin *twins, long longest) {
   return 1;
 }
 
+static void create(const char *file) {
+  close(open(file, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
+}
+
 static void remember(int fit) {
   if (fit) {
     unlink(UNFIT_FILE);
   } else {
-    close(open(UNFIT_FILE, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
+    create(UNFIT_FILE);
   }
 }
 
@@ -142,7 +162,7 @@ int main(int argc, char **argv) {
     }
   }
 
-  long end = now_ms() + WATCHING_MS;
+  long end = now_ms() + (unlink(CALM_FILE) == 0 ? LONG_RUN_MS : SHORT_RUN_MS);
   int known = access(UNFIT_FILE, F_OK) != 0;
   int different = 0;
   for (;;) {
@@ -154,14 +174,21 @@ int main(int argc, char **argv) {
       return fit ? 0 : 1;
     }
     long left = end - now_ms();
+    long pause = until_full_second();
     if (different > 0) {
       changes_within(count, twins, PAUSE_MS);
+    } else if (left <= 0 && seen == FIT) {
+      break;
     } else if (left <= 0) {
       return fit ? 0 : 1;
     } else if (seen != FIT) { /* no connection tells when a load balancer begins, or when FILE goes */
       changes_within(count, twins, left < UNFIT_PAUSE_MS ? left : UNFIT_PAUSE_MS);
+    } else if (pause < left) {
+      changes_within(count, twins, pause);
     } else if (!changes_within(count, twins, left)) {
-      return 0;
+      break;
     }
   }
+  create(CALM_FILE);
+  return 0;
 }

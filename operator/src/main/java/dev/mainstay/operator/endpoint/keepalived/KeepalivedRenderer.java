@@ -181,10 +181,10 @@ public final class KeepalivedRenderer {
                       ? word(" /run/mainstay/stand-in")
                       : word(""),
                   word("\"")));
-          // One run looks several times, and ends at once when something has changed. A silent load
-          // balancer makes it last longer than the interval, on a busy node for up to five seconds.
+          // One run lasts five seconds, and ends at once when something has changed. On a busy
+          // node, a silent load balancer makes it last up to four seconds longer.
           file.line(word("interval 1"));
-          file.line(word("timeout 7"));
+          file.line(word("timeout 11"));
           file.line(word("fall 1"));
           file.line(word("rise 1"));
           file.line(word("init_fail"));

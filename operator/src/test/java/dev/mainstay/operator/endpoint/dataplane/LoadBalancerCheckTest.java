@@ -80,4 +80,40 @@ class LoadBalancerCheckTest {
             "both end: 1",
             "none, but the API server stands in: 0");
   }
+
+  /** A short run would be over before each fault. */
+  @Test
+  void runAfterCalmOneWatchesForSeconds() throws IOException {
+    // Given
+    Files.writeString(directory.resolve("lb.cfg"), LOAD_BALANCER);
+
+    // When
+    String output =
+        DataPlaneImage.check(
+                directory,
+                """
+                exec 2>/dev/null
+                mkdir -p /run/mainstay
+                MAINSTAY_HEALTH_PORT=9441 haproxy -db -f /check/lb.cfg & a=$!
+                calm() {
+                  for _ in $(seq 20); do [ -e /run/mainstay/calm ] || mainstay-check 9441; done
+                }
+                fault() {
+                  calm
+                  (sleep 2; kill -$1 $a) &
+                  mainstay-check 9441; echo "$1: $?"
+                }
+                calm
+                timeout 2 mainstay-check 9441
+                [ -e /run/mainstay/calm ] || echo "not calm after a run that was ended"
+                fault STOP
+                kill -CONT $a
+                fault KILL
+                """)
+            .output();
+
+    // Then
+    assertThat(output.lines())
+        .containsExactly("not calm after a run that was ended", "STOP: 1", "KILL: 1");
+  }
 }
