@@ -14,6 +14,10 @@ import java.util.function.Consumer;
 /** Sends the API servers' port of the virtual IPs to the load balancers, by nftables. */
 public final class Redirect {
   private static final int SEARCH_MILLIS = 30_000;
+
+  /** Every second round. The entries last for four seconds. */
+  private static final int RENEW_MILLIS = 1100;
+
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
   private final Node node;
@@ -22,6 +26,11 @@ public final class Redirect {
   private final RedirectTable table;
   private final Runnable meanwhile;
   private String problem = "";
+
+  /** The last renewal; empty text if it failed, or if its entries were removed since. */
+  private String entries = "";
+
+  private long renewed;
   private long searched = -SEARCH_MILLIS;
 
   /** {@code meanwhile}: done again and again while this reads the rules of other programs. */
@@ -47,29 +56,42 @@ public final class Redirect {
       return;
     }
     if (!look.balanced()) {
+      entries = "";
       var _ = node.nft(table.flush());
       return;
     }
     int port = look.active().redirectPort().getAsInt();
     String renewal = table.renew(look.active().instances(), port);
+    if (renewal.equals(entries) && look.millis() - renewed < RENEW_MILLIS) {
+      return;
+    }
+    String error = renew(renewal, port);
+    entries = error.isEmpty() ? renewal : "";
+    renewed = look.millis();
+    if (!error.isEmpty()) {
+      searched = look.millis() - SEARCH_MILLIS;
+      report(port, "nft: " + reason(error));
+    } else if (look.millis() - searched >= SEARCH_MILLIS) {
+      searched = look.millis();
+      report(port, rival(look.active(), port));
+    }
+  }
+
+  /** Returns the error of nft, or empty text. */
+  private String renew(String renewal, int port) {
     // Only the entries change, because deleting the table can break established connections. The
     // table is missing at first, and after "systemctl restart nftables".
-    if (!node.nft(renewal).isEmpty()) {
-      Node.Output created = node.run(List.of("nft", "-f", "-"), table.create());
-      String error = created.ok() ? node.nft(renewal) : created.text();
-      if (!error.isEmpty()) {
-        searched = look.millis() - SEARCH_MILLIS;
-        report(port, "nft: " + reason(error));
-        return;
-      }
+    if (node.nft(renewal).isEmpty()) {
+      return "";
+    }
+    Node.Output created = node.run(List.of("nft", "-f", "-"), table.create());
+    String error = created.ok() ? node.nft(renewal) : created.text();
+    if (error.isEmpty()) {
       log.accept(
           "port %d of the virtual IPs goes to the load balancers (nftables table %s)"
               .formatted(port, table.name()));
     }
-    if (look.millis() - searched >= SEARCH_MILLIS) {
-      searched = look.millis();
-      report(port, rival(look.active(), port));
-    }
+    return error;
   }
 
   private static String reason(String error) {
@@ -127,6 +149,7 @@ public final class Redirect {
 
   /** For a node that has left the endpoint. */
   public void end() {
+    entries = "";
     var _ = node.nft("delete table ip " + table.name());
   }
 }

@@ -69,9 +69,9 @@ public record RedirectTable(PortSlot slot) {
   }
 
   /**
-   * One line that renews the entries. They end three seconds after the agent has stopped. Adding an
-   * entry that exists does not renew it, so the set is emptied first. A line is one transaction: no
-   * packet sees the empty set.
+   * One line that renews the entries. They end at most four seconds after the agent has stopped.
+   * Adding an entry that exists does not renew it, so the set is emptied first. A line is one
+   * transaction: no packet sees the empty set.
    */
   public String renew(List<Vip> vips, int clientPort) {
     var file = new ConfigWriter();
@@ -83,7 +83,7 @@ public record RedirectTable(PortSlot slot) {
                 address(InetAddress.ofLiteral(vip.address())),
                 word(" . "),
                 port(clientPort),
-                word(" timeout 3s };"));
+                word(" timeout 4s };"));
         file.line(word("add element ip"), table(), entry);
       }
     }

@@ -50,8 +50,38 @@ class RedirectTest {
     redirect.next(look(TEXT, true, false));
 
     // Then
-    assertThat(node.done).singleElement().asString().contains("{ 192.0.2.100 . 6443 timeout 3s }");
+    assertThat(node.done).singleElement().asString().contains("{ 192.0.2.100 . 6443 timeout 4s }");
     assertThat(redirect.problem()).isEmpty();
+  }
+
+  @Test
+  void entriesAreRenewedInEverySecondRound() {
+    // When
+    for (int round = 0; round < 5; round++) {
+      redirect.next(look(TEXT, true, false));
+      node.sleep(1000);
+    }
+
+    // Then
+    assertThat(node.done).hasSize(3);
+  }
+
+  @Test
+  void changeDoesNotWaitForNextRenewal() {
+    // Given
+    redirect.next(look(TEXT, true, false));
+    redirect.next(look(TEXT, false, false));
+    node.done.clear();
+
+    // When
+    redirect.next(look(TEXT, true, false));
+    redirect.next(look(TEXT.replace(".100", ".101"), true, false));
+
+    // Then
+    assertThat(node.done)
+        .satisfiesExactly(
+            back -> assertThat(back).contains("192.0.2.100"),
+            changed -> assertThat(changed).contains("192.0.2.101"));
   }
 
   @Test

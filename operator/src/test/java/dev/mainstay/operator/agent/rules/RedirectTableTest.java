@@ -35,7 +35,7 @@ class RedirectTableTest {
                 6443))
         .isEqualTo(
             "flush set ip mainstay_1 redirected;"
-                + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 3s };");
+                + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 4s };");
   }
 
   @Test

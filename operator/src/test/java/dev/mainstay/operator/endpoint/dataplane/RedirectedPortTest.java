@@ -143,7 +143,7 @@ class RedirectedPortTest {
                 healthy
                 agent
                 ip netns exec node nft flush ruleset
-                sleep 2
+                sleep 3
                 ask client 192.0.2.100
                 """))
         .containsExactly("client 192.0.2.100 balancer");
