@@ -10,7 +10,6 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Redirect;
 import dev.mainstay.operator.agent.node.SourceWatch;
 import dev.mainstay.operator.agent.rules.Adoption;
-import dev.mainstay.operator.agent.rules.Answers;
 import dev.mainstay.operator.agent.rules.Guard;
 import dev.mainstay.operator.agent.rules.Keepalived.Task;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
@@ -24,27 +23,15 @@ import dev.mainstay.operator.agent.rules.Takeover;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeReport.LoadBalancer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The work of the agent. It accepts configurations for keepalived, watches keepalived itself, and
  * reports.
  */
 public final class Agent {
-  private static final Duration PATIENCE = Duration.ofMillis(300);
-  private static final String CHECKS = "/metrics?scope=server&metrics=haproxy_server_check_code";
-
-  /**
-   * A line in kube-vip's metrics for each router with an established session. Up to v1.2.3,
-   * kube-vip shows such a session as OPENCONFIRM (kube-vip issue 1614).
-   */
-  private static final Pattern BGP_SESSION =
-      Pattern.compile("state=\"SESSION_STATE_(ESTABLISHED|OPENCONFIRM)\"} 1\\b");
-
   /** The kubelet's configuration changes about once in the life of a cluster. */
   private static final int KUBELET_MILLIS = 60_000;
 
@@ -57,6 +44,7 @@ public final class Agent {
   private final Machine machine;
   private final ConfigFolder source;
   private final HostFiles host;
+  private final Programs programs;
   private final Executor executor;
   private final SourceWatch sources;
   private final AddressWait wait;
@@ -93,6 +81,7 @@ public final class Agent {
     this.source = source;
     this.host = host;
     this.sources = sources;
+    this.programs = new Programs(machine);
     this.executor = new Executor(machine);
     var holders = new HolderCheck(machine, () -> {});
     this.wait = new AddressWait(machine, holders, executor);
@@ -108,7 +97,7 @@ public final class Agent {
   /** Everything that is done once a second, and whenever something changes. */
   public Findings round() {
     part(this::configure);
-    part(this::askLoadBalancers);
+    part(() -> loadBalancers = programs.loadBalancers());
     part(this::watchKubeVip);
     part(keep::look); // before keepalived gives the addresses up
     Look look = look(); // one for all rules, because it takes a sixth of the agent's CPU time
@@ -168,7 +157,7 @@ public final class Agent {
           active,
           machine.node().links(),
           machine.time().millis(),
-          network -> !askKubeVip(network, "/").isEmpty(),
+          programs::kubeVipAnswers,
           this::withheld,
           machine.time().now());
     }
@@ -212,19 +201,12 @@ public final class Agent {
     return active.awaits() || !active.keeps().isEmpty();
   }
 
-  /** A connection proves nothing, because the kernel accepts it for a frozen process, too. */
-  private String askKubeVip(int network, String path) {
-    return machine.node().ask("127.0.0.1", machine.slot().kubeVipPort(network), path, PATIENCE);
-  }
-
   /** kube-vip asks the load balancers the same before it announces an address by BGP. */
   private Optional<String> withheld() {
     if (loadBalancers.values().stream().noneMatch(lb -> lb.backendsUp() > 0)) {
       return Optional.of("FAULT");
     }
-    return BGP_SESSION.matcher(askKubeVip(0, "/metrics")).find()
-        ? Optional.empty()
-        : Optional.of("NO_BGP_SESSION");
+    return programs.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");
   }
 
   private Look look() {
@@ -237,23 +219,6 @@ public final class Agent {
         machine.files().keepalived(machine.node()),
         machine.node().links(),
         loadBalancers);
-  }
-
-  private void askLoadBalancers() {
-    loadBalancers =
-        Map.of(
-            "a", loadBalancer(machine.slot().healthPortA()),
-            "b", loadBalancer(machine.slot().healthPortB()));
-  }
-
-  private LoadBalancer loadBalancer(int port) {
-    Optional<String> status = machine.node().page(port, "/status", PATIENCE);
-    // The metrics say why an API server is down. They take much longer than the status.
-    String checks =
-        status.map(Answers::down).orElse(List.of()).isEmpty()
-            ? ""
-            : machine.node().ask("127.0.0.1", port, CHECKS, PATIENCE);
-    return Answers.loadBalancer(status, checks);
   }
 
   private void standIn(boolean may) {
