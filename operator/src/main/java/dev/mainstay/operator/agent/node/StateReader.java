@@ -2,10 +2,8 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.rules.VrrpState;
 import java.io.BufferedReader;
-import java.io.FileInputStream;
+import java.io.FileReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Set;
@@ -23,17 +21,19 @@ public final class StateReader {
     this.files = machine.files();
   }
 
-  /** Returns only if the FIFO cannot be read. */
-  public void run() throws IOException {
+  /**
+   * Waits for keepalived, and reads until it closes the FIFO. It does that when it reloads, and the
+   * kernel does it when keepalived dies.
+   */
+  public void readToEnd() throws IOException {
     if (!Files.exists(files.fifo())) {
       machine.node().run("mkfifo", "-m", "600", files.fifo().toString());
     }
-    // Opened for writing as well, so that it does not end when keepalived restarts.
-    try (var fifo = new RandomAccessFile(files.fifo().toFile(), "rw");
-        var lines =
-            new BufferedReader(
-                new InputStreamReader(
-                    new FileInputStream(fifo.getFD()), StandardCharsets.US_ASCII))) {
+    if (Files.isRegularFile(files.fifo())) {
+      throw new IOException(files.fifo() + " is not a FIFO"); // it would end again and again
+    }
+    try (var lines =
+        new BufferedReader(new FileReader(files.fifo().toFile(), StandardCharsets.US_ASCII))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         event(line);
       }

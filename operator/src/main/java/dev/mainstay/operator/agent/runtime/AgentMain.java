@@ -29,8 +29,11 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class AgentMain {
   private static final long RETRY_MILLIS = 1000;
 
-  /** Between two looks whether keepalived works. */
+  /** Between two looks while the virtual IPs may soon pass from one program to the other. */
   private static final long WATCH_MILLIS = 250;
+
+  /** A process that dies closes its files first, and still seems to run for a moment. */
+  private static final long DYING_MILLIS = 1000;
 
   private static final long STUCK_LOOK_MILLIS = 10_000;
 
@@ -51,6 +54,9 @@ public final class AgentMain {
 
   /** Number of rounds that have begun. */
   private final AtomicLong rounds = new AtomicLong();
+
+  /** When keepalived last closed its FIFO. */
+  private volatile long closed = clock.millis();
 
   /**
    * Creates the agent.
@@ -101,7 +107,8 @@ public final class AgentMain {
       log("the AOT cache does not fit the JVM's options or files: a start takes longer");
     }
     start("pages", this::serve);
-    start("states", new StateReader(machine)::run);
+    start("states", this::readStates);
+    start("files", changes::watchFolders);
     start("sources", sources::run);
     start("rounds", this::endIfStuck);
     round();
@@ -136,6 +143,16 @@ public final class AgentMain {
     var at = new InetSocketAddress(machine.slot().statusPort());
     try (var server = new PageServer(at, pages, clock::millis)) {
       server.run();
+    }
+  }
+
+  /** The end of the FIFO tells that keepalived may have died, so nobody has to keep looking. */
+  private void readStates() throws IOException {
+    var reader = new StateReader(machine);
+    while (true) {
+      reader.readToEnd();
+      closed = clock.millis();
+      changes.tell();
     }
   }
 
@@ -181,20 +198,22 @@ public final class AgentMain {
   /** Waits for the next round or the next change, whichever comes first. */
   private void pause() {
     long end = clock.millis() + Beat.AGENT.after(Instant.now()).toMillis();
-    boolean mayPass = true;
     while (true) {
-      boolean soon = (mayPass && agent.await()) || !agent.isKeepalivedFine();
-      mayPass = mayPass && agent.mayPass(); // only a round changes the configuration
+      long look = lookAround();
       long left = Math.max(0, end - clock.millis());
-      long look = soon ? LOOK_MILLIS : WATCH_MILLIS;
-      if (changes.await(Math.min(left, look))) {
+      if (changes.await(Math.min(left, look)) || left <= look) {
         return;
       }
       agent.watchKeepalived();
-      if (left <= look) {
-        return;
-      }
     }
+  }
+
+  /** Does the work between two rounds. Returns the longest time until it is due again. */
+  private long lookAround() {
+    if (agent.await() || !agent.isKeepalivedFine() || clock.millis() - closed < DYING_MILLIS) {
+      return LOOK_MILLIS;
+    }
+    return agent.mayPass() ? WATCH_MILLIS : Long.MAX_VALUE;
   }
 
   private void log(String line) {

@@ -6,59 +6,52 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Waits for new files in some folders. If the kernel allows no more watches, it only waits for the
- * time.
- */
+/** Wakes the agent between two rounds. Safe for concurrent use. */
 final class Changes {
   private final List<Path> folders;
-  private @Nullable WatchService watch;
+  private final Semaphore told = new Semaphore(0);
 
   Changes(Path... folders) {
     this.folders = List.of(folders);
   }
 
-  /** Returns true at once if a file has changed, and false after the given time. */
+  /** Returns true at once if something has changed, and false after the given time. */
   boolean await(long millis) {
     try {
-      return changed(millis);
+      boolean changed = told.tryAcquire(millis, TimeUnit.MILLISECONDS);
+      return told.drainPermits() > 0 || changed;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  private boolean changed(long millis) throws InterruptedException {
-    WatchService open;
-    try {
-      open = watch == null ? open() : watch;
-    } catch (IOException e) {
-      Thread.sleep(millis);
-      return false;
-    }
-    WatchKey changed = open.poll(millis, TimeUnit.MILLISECONDS);
-    for (WatchKey key = changed; key != null; key = open.poll()) {
-      key.pollEvents();
-      key.reset();
-    }
-    return changed != null;
+  void tell() {
+    told.release();
   }
 
-  private WatchService open() throws IOException {
-    WatchService opened = folders.getFirst().getFileSystem().newWatchService();
-    try {
+  /**
+   * Tells of each new or changed file in the folders, until the thread is interrupted.
+   *
+   * @throws IOException if the kernel allows no more watches; the next round sees the files anyway
+   */
+  void watchFolders() throws IOException {
+    try (WatchService watch = folders.getFirst().getFileSystem().newWatchService()) {
       for (Path folder : folders) {
         folder.register(
-            opened, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY);
+            watch, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY);
       }
-    } catch (IOException e) {
-      opened.close();
-      throw e;
+      while (true) {
+        WatchKey key = watch.take();
+        key.pollEvents();
+        key.reset();
+        tell();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-    watch = opened;
-    return opened;
   }
 }

@@ -5,12 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the agent takes from keepalived's notify FIFO. */
 class StateReaderTest {
   @TempDir private Path run;
   private final FakeNode node = new FakeNode();
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void readingEndsWhenKeepalivedIsKilled() throws Exception {
+    // Given
+    Machine machine = node.machine(run);
+    String fifo = machine.files().fifo().toString();
+    new ProcessBuilder("mkfifo", fifo).start().waitFor();
+    String keepalived = "exec >$0; echo INSTANCE 192.0.2.100 MASTER 170; kill -KILL $$";
+    new ProcessBuilder("sh", "-c", keepalived, fifo).start();
+
+    // When
+    new StateReader(machine).readToEnd();
+
+    // Then
+    assertThat(node.log).containsExactly("192.0.2.100 is now MASTER (priority 170)");
+  }
 
   @Test
   void keepsNewestStateAndTheTimeOfItsBeginning() throws IOException {
