@@ -3,7 +3,6 @@ package dev.mainstay.operator.runtime;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
 
 /**
  * Removes garbage from the old part of the heap. The serial collector looks there only when the
@@ -15,7 +14,10 @@ final class Heap {
 
   private static final long LONGEST_PAUSE_MILLIS = 60_000;
 
-  /** Later, only a roll-out leaves much that is not needed any more. */
+  /** The round that ends the first minute. */
+  private static final int FIRST_CLEARANCE = 4;
+
+  /** Objects may also become garbage while the heap does not grow. */
   private static final int ROUNDS_PER_CLEARANCE = 32;
 
   private static final long SMALL = 1 << 20;
@@ -25,21 +27,24 @@ final class Heap {
   /**
    * Runs until the thread is interrupted.
    *
-   * @param clear drops what can be made again, which takes a tenth of a second of CPU time
+   * @param clear drops what can be made again, which takes up to a second of CPU time
    */
   static void watch(Runnable clear) {
     try {
       long pause = FIRST_PAUSE_MILLIS;
+      long alive = 0;
+      long cleared = 0;
       for (int round = 1; true; round++) {
         Thread.sleep(pause);
         pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
-        // After rounds 1, 2, 4, 8 and so on, and then at an even pace.
-        if (Integer.bitCount(round) == 1 || round % ROUNDS_PER_CLEARANCE == 0) {
+        if (isWorthIt(used(), alive)) {
+          alive = collect();
+        }
+        // If so much more is alive, a roll-out has probably filled the caches.
+        if (isWorthIt(alive, cleared) || round % ROUNDS_PER_CLEARANCE == FIRST_CLEARANCE) {
           clear.run();
-          System.gc();
-        } else if (ManagementFactory.getMemoryPoolMXBeans().stream()
-            .anyMatch(Heap::isFullOfGarbage)) {
-          System.gc();
+          cleared = collect();
+          alive = cleared;
         }
       }
     } catch (InterruptedException e) {
@@ -47,12 +52,18 @@ final class Heap {
     }
   }
 
-  private static boolean isFullOfGarbage(MemoryPoolMXBean pool) {
-    MemoryUsage alive = pool.getCollectionUsage();
-    return pool.getType() == MemoryType.HEAP
-        && pool.isUsageThresholdSupported() // only the old part has one
-        && alive != null
-        && isWorthIt(pool.getUsage().getUsed(), alive.getUsed());
+  /** Returns what is left. */
+  private static long collect() {
+    System.gc();
+    return used();
+  }
+
+  private static long used() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .filter(MemoryPoolMXBean::isUsageThresholdSupported) // only the old part has one
+        .mapToLong(pool -> pool.getUsage().getUsed())
+        .sum();
   }
 
   /**
