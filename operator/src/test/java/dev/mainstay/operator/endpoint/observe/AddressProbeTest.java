@@ -78,16 +78,17 @@ class AddressProbeTest {
   }
 
   @Test
-  void acceptedAndRefusedConnectionsShowAddressInUse() throws IOException {
+  void acceptedConnectionShowsAddressInUse() throws IOException {
     // Given
+    String address = "127.0.0.77"; // it answers, but no interface has it
     int port;
-    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
       port = server.getLocalPort();
 
       // When, Then
-      assertThat(new AddressProbe().ask("127.0.0.1", port)).isEqualTo(AddressProbe.Use.by(null));
+      assertThat(new AddressProbe().ask(address, port)).isEqualTo(AddressProbe.Use.by(null));
     }
-    assertThat(new AddressProbe().ask("127.0.0.1", port)).isEqualTo(AddressProbe.Use.by(null));
+    assertThat(new AddressProbe().ask(address, port)).isEqualTo(AddressProbe.Use.FREE);
   }
 
   /** A machine that had the address, too, and is gone, may stay in the ARP table for ever. */
