@@ -79,7 +79,7 @@ final class OperatorRun {
     }
   }
 
-  private static void awaitAllWork(StandInCluster cluster, Process operator, Path log)
+  static void awaitAllWork(StandInCluster cluster, Process operator, Path log)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + ALL_WORK.toNanos();
     Optional<String> missing = cluster.missing();

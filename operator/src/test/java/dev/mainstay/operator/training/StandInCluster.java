@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,10 +28,16 @@ public final class StandInCluster implements AutoCloseable {
   /** {@code folder}: where the operator's files are written: state, certificates, token. */
   public StandInCluster(Path folder)
       throws IOException, GeneralSecurityException, InterruptedException {
+    this(folder, 3);
+  }
+
+  /** {@code count}: number of nodes, each with an etcd member. */
+  StandInCluster(Path folder, int count)
+      throws IOException, GeneralSecurityException, InterruptedException {
     this.folder = folder;
     api = new StandInApiServer(objects, TestTls.server());
-    etcd = FakeEtcd.of(FakeEtcd.Mode.UP, FakeEtcd.Mode.UP, FakeEtcd.Mode.UP);
-    nodes = new StandInNodes(objects, api.port(), etcd.port());
+    etcd = FakeEtcd.of(Collections.nCopies(count, FakeEtcd.Mode.UP).toArray(FakeEtcd.Mode[]::new));
+    nodes = new StandInNodes(objects, count, api.port(), etcd.port());
     TestTls.place(Files.createDirectories(folder.resolve("etcd")), "ca", "client", "client");
     Files.writeString(folder.resolve("token"), "none");
     try (var socket = new ServerSocket(0)) {
@@ -73,6 +80,7 @@ public final class StandInCluster implements AutoCloseable {
         Map.entry("MAINSTAY_API_PORT", String.valueOf(api.port())),
         Map.entry("MAINSTAY_STATE_DIR", folder.resolve("state").toString()),
         Map.entry("MAINSTAY_ETCD_CERT_DIR", folder.resolve("etcd").toString()),
+        Map.entry("KUBERNETES_AUTH_TRYKUBECONFIG", "false"), // it would name a real cluster
         Map.entry("KUBERNETES_SERVICE_HOST", "127.0.0.1"),
         Map.entry("KUBERNETES_SERVICE_PORT", String.valueOf(api.port())),
         Map.entry("KUBERNETES_CERTS_CA_FILE", folder.resolve("etcd/ca.crt").toString()),

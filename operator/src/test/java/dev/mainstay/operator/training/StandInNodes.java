@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Simulates the nodes cp-1 to cp-3 on 127.0.0.1 to 127.0.0.3. Every pod of a DaemonSet is ready at
+ * Simulates up to eight nodes: cp-1 on 127.0.0.1, and so on. Every pod of a DaemonSet is ready at
  * once, and keepalived loads each configuration at once. cp-1 answers on the virtual IP, whichever
  * program moves it.
  */
@@ -39,17 +39,18 @@ final class StandInNodes implements AutoCloseable {
   /** Of the provider KubeVip, for the only network. */
   private static final String KUBE_VIP = "mainstay-main-vip-0";
 
-  private static final int COUNT = 3;
   private static final Duration SLOT_LIMIT = Duration.ofMinutes(2);
 
   private final ObjectStore objects;
+  private final int count;
   private final List<HttpServer> servers = new ArrayList<>();
   private final Set<Integer> configured = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  StandInNodes(ObjectStore objects, int apiPort, int etcdPort)
+  StandInNodes(ObjectStore objects, int count, int apiPort, int etcdPort)
       throws IOException, InterruptedException {
     this.objects = objects;
+    this.count = count;
     objects.watch(this::onChange);
     objects.put(
         "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices",
@@ -63,7 +64,7 @@ final class StandInNodes implements AutoCloseable {
         """
         {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "kubernetes"},
          "spec": {"cidrs": ["10.96.0.0/12"]}}""");
-    for (int i = 1; i <= COUNT; i++) {
+    for (int i = 1; i <= count; i++) {
       objects.put(
           "/api/v1/nodes",
           """
@@ -128,7 +129,7 @@ final class StandInNodes implements AutoCloseable {
     long end = System.nanoTime() + SLOT_LIMIT.toNanos();
     for (int slot = 0; ; slot = (slot + 1) % PortSlot.COUNT) {
       try {
-        for (int i = 1; i <= COUNT; i++) {
+        for (int i = 1; i <= count; i++) {
           int node = i;
           serve("127.0.0." + i, new PortSlot(slot).statusPort(), "/status", () -> report(node));
         }
@@ -175,7 +176,7 @@ final class StandInNodes implements AutoCloseable {
            "metadata": {"name": "%s", "namespace": "mainstay-system"}, "spec": {"holderIdentity": "cp-1"}}"""
               .formatted(KUBE_VIP));
     }
-    for (int i = 1; i <= COUNT; i++) {
+    for (int i = 1; i <= count; i++) {
       if (event.path("type").asText().equals("DELETED")) {
         objects.delete(PODS, set.at("/metadata/name").asText() + "-" + i);
         continue;
@@ -237,7 +238,7 @@ final class StandInNodes implements AutoCloseable {
       report.putObject("config").put("generation", 1).put("hash", ConfigHash.of(written));
     }
     for (String twin : List.of("a", "b")) {
-      report.withObject("/loadBalancers/" + twin).put("healthy", true).put("backendsUp", COUNT);
+      report.withObject("/loadBalancers/" + twin).put("healthy", true).put("backendsUp", count);
     }
     report
         .putArray("interfaces")
