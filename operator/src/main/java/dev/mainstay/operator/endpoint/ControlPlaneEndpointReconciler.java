@@ -86,7 +86,6 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Drift drift;
   private final Map<String, Memory> memories = new ConcurrentHashMap<>();
   private final Allocations allocations;
-  private @Nullable Sources sources;
   private @Nullable Gatherer gatherer;
 
   public ControlPlaneEndpointReconciler(EndpointDependencies on) {
@@ -128,13 +127,12 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   @Override
   public List<EventSource<?, ControlPlaneEndpoint>> prepareEventSources(
       EventSourceContext<ControlPlaneEndpoint> context) {
-    var built = new Sources(context, on.namespace(), on.nodes(), on.observer());
-    sources = built;
+    var sources = new Sources(context, on.namespace(), on.nodes(), on.observer());
     gatherer =
         new Gatherer(
             new Departures(on.nodes()),
             new PodRefusals(on.client(), on.namespace(), on.clock()),
-            built,
+            sources,
             new ClusterSources(
                 new ClusterFacts(on.client(), on.nanos()),
                 new FormerKubeVip(on.client(), on.clock()),
@@ -143,7 +141,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             new Probes(on.observer(), on.peers(), on.surroundings()),
             allocations,
             on.clock());
-    return built.list();
+    return sources.list();
   }
 
   @Override
@@ -286,10 +284,5 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> updateErrorStatus(
       ControlPlaneEndpoint endpoint, Context<ControlPlaneEndpoint> context, Exception error) {
     return reporter.failed(endpoint, error);
-  }
-
-  /** Node addresses of the other replicas; empty until the reconciler has started. */
-  public Set<String> peerAddresses(String own) {
-    return Optional.ofNullable(sources).map(s -> s.peerAddresses(own)).orElse(Set.of());
   }
 }

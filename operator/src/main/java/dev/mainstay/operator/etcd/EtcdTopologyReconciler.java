@@ -56,6 +56,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
+  private static final Duration RESYNC = Duration.ofSeconds(10);
+
   private final EtcdSource source;
   private final EventRecorder events;
   private final Clock clock;
@@ -69,7 +71,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public List<EventSource<?, EtcdTopology>> prepareEventSources(
       EventSourceContext<EtcdTopology> context) {
-    return List.of(new Observations(source), new Resync<>(context));
+    return List.of(new Observations(source), new Resync<>(context, RESYNC));
   }
 
   @Override

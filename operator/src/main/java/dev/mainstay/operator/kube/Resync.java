@@ -13,22 +13,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends an event for every cached resource every ten seconds, so that a lost event delays a
+ * Sends an event for every cached resource at fixed intervals, so that a lost event delays a
  * resource only by that time. JOSDK (5.2.3 and also 5.5.1) loses events in two cases. If a resource
  * is deleted and created again during a reconcile, JOSDK takes the new one for the deleted one and
  * drops its state. If an informer lists again, the new resource looks like an update without a new
  * generation.
  */
 public final class Resync<P extends HasMetadata> extends AbstractEventSource<Void, P> {
-  private static final Duration EVERY = Duration.ofSeconds(10);
 
   private final Supplier<List<P>> cached;
   private final Duration every;
   private final LoopGuard guard = new LoopGuard("resync");
   private @Nullable Thread loop;
 
-  public Resync(EventSourceContext<P> context) {
-    this(() -> context.getPrimaryCache().list(p -> true).toList(), EVERY);
+  public Resync(EventSourceContext<P> context, Duration every) {
+    this(() -> context.getPrimaryCache().list(p -> true).toList(), every);
   }
 
   Resync(Supplier<List<P>> cached, Duration every) {

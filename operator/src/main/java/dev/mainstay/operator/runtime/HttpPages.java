@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -94,21 +92,8 @@ final class HttpPages implements AutoCloseable {
     return guarded(path, exchange -> send(exchange, 200, TEXT, page.get()));
   }
 
-  /** For a page that is read often and rarely changes. Its content must be immutable. */
   HttpPages json(String path, Supplier<Object> page) {
-    record Written(Object content, String text) {}
-    var last = new AtomicReference<>(new Written(new Object(), ""));
-    return guarded(
-        path,
-        exchange -> {
-          Object content = page.get();
-          Written written = Objects.requireNonNull(last.get());
-          if (!written.content().equals(content)) {
-            written = new Written(content, pretty(content));
-            last.set(written);
-          }
-          send(exchange, 200, JSON, written.text());
-        });
+    return guarded(path, exchange -> send(exchange, 200, JSON, pretty(page.get())));
   }
 
   /**

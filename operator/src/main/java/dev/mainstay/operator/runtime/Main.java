@@ -90,7 +90,13 @@ public final class Main {
     targets = new Targets(settings.stateDir(), json);
     var fetcher = new Fetcher(json, () -> targets.token().token(), System::nanoTime);
     observer = new EndpointObserver(settings.node(), threads, fetcher, clock, System::nanoTime);
-    peers = new PeerTransitions(fetcher, clock);
+    peers =
+        new PeerTransitions(
+            fetcher,
+            clock,
+            threads,
+            InetSocketAddress.createUnresolved(settings.hostAddress(), settings.httpPort()),
+            observer::changed);
     surroundings = new Surroundings(threads, System::nanoTime, observer::changed);
     etcd =
         new EtcdWatches(
@@ -193,9 +199,7 @@ public final class Main {
         new EtcdTopologyReconciler(etcd, events, clock),
         new TokenSecret(client, settings.namespace(), clock),
         new Definitions(client, events, json),
-        reconcileMetrics,
-        settings.hostAddress(),
-        addresses -> peers.refresh(addresses, settings.httpPort()));
+        reconcileMetrics);
   }
 
   private HttpPages pages() throws IOException {

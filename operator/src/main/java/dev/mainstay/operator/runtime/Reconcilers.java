@@ -2,7 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
-import dev.mainstay.operator.endpoint.observe.Beat;
+import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.token.TokenSecret;
@@ -12,29 +12,28 @@ import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the reconcilers while this replica leads. */
 final class Reconcilers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reconcilers.class);
-  private static final int ROUNDS_PER_TOKEN_LOOK = 60;
+  private static final Duration ROUND = Duration.ofSeconds(10);
+  private static final int ROUNDS_PER_TOKEN_LOOK = 6;
 
   /** The first resource is often created after the operator, and the CRDs may be replaced later. */
-  private static final int ROUNDS_PER_DEFINITION_LOOK = 3600;
+  private static final int ROUNDS_PER_DEFINITION_LOOK = 360;
 
   private final CountDownLatch started = new CountDownLatch(1);
   private final Operator operator;
-  private final Thread peers;
+  private final Thread upkeep;
 
   /**
    * Returns when every cache is filled. If the thread is interrupted before that, everything is
    * stopped and an IllegalStateException is thrown.
    *
-   * @param definitions checked once
+   * @param definitions checked now and every hour
    * @param metrics gets durations and errors
-   * @param askPeers asks the other replicas at these addresses, and blocks until all have answered
    */
   Reconcilers(
       KubernetesClient client,
@@ -42,9 +41,7 @@ final class Reconcilers implements AutoCloseable {
       EtcdTopologyReconciler etcd,
       TokenSecret token,
       Definitions definitions,
-      Metrics metrics,
-      String ownAddress,
-      Consumer<java.util.Set<String>> askPeers) {
+      Metrics metrics) {
     operator =
         new Operator(
             o ->
@@ -63,37 +60,34 @@ final class Reconcilers implements AutoCloseable {
                             LOG.atWarn()
                                 .addKeyValue("error", error == null ? "" : error.getMessage())
                                 .log("informer stopped")));
-    var endpoints = new ControlPlaneEndpointReconciler(endpoint);
-    operator.register(endpoints);
+    operator.register(new ControlPlaneEndpointReconciler(endpoint));
     operator.register(etcd);
     // The Secret must exist before the pods that mount it. Otherwise the kubelet tries again only
     // after a minute.
     token.keep();
     start();
-    peers =
-        Thread.ofPlatform()
-            .daemon()
-            .name("peers")
-            .start(
-                () -> {
-                  var tokenGuard = new LoopGuard("status token");
-                  var peerGuard = new LoopGuard("other replicas");
-                  var definitionGuard = new LoopGuard("definitions");
-                  try {
-                    for (int round = 1; !Thread.interrupted(); round++) {
-                      if (round % ROUNDS_PER_DEFINITION_LOOK == 1) {
-                        definitionGuard.run(definitions::check);
-                      }
-                      if (round % ROUNDS_PER_TOKEN_LOOK == 0) {
-                        tokenGuard.run(token::keep);
-                      }
-                      peerGuard.run(() -> askPeers.accept(endpoints.peerAddresses(ownAddress)));
-                      Thread.sleep(Beat.LEADER.after(endpoint.clock().instant()));
-                    }
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
+    upkeep =
+        Thread.ofVirtual().name("upkeep").start(() -> keepUp(token, definitions, endpoint.peers()));
+  }
+
+  private static void keepUp(TokenSecret token, Definitions definitions, PeerTransitions peers) {
+    var peerGuard = new LoopGuard("other replicas");
+    var tokenGuard = new LoopGuard("status token");
+    var definitionGuard = new LoopGuard("definitions");
+    try {
+      for (int round = 1; true; round++) {
+        if (round % ROUNDS_PER_DEFINITION_LOOK == 1) {
+          definitionGuard.run(definitions::check);
+        }
+        Thread.sleep(ROUND);
+        peerGuard.run(peers::refresh);
+        if (round % ROUNDS_PER_TOKEN_LOOK == 0) {
+          tokenGuard.run(token::keep);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void start() {
@@ -125,7 +119,7 @@ final class Reconcilers implements AutoCloseable {
 
   @Override
   public void close() {
-    peers.interrupt();
+    upkeep.interrupt();
     operator.stop();
   }
 }

@@ -87,6 +87,7 @@ public final class Gatherer {
   }
 
   public Snapshot gather(ControlPlaneEndpoint endpoint, Memory memory) {
+    probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
     List<String> addresses = endpoint.getSpec().addresses();

@@ -17,6 +17,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * and namespace, so they need memory only for our own objects.
  */
 public final class Sources {
+  /** Reconciles that find nothing to do are the largest cost of leading (ADR 0050). */
+  private static final Duration RESYNC = Duration.ofSeconds(30);
+
   private static final String OURS = Labels.NAME + "=" + Labels.MAINSTAY;
 
   final Nodes nodes;
@@ -49,7 +53,7 @@ public final class Sources {
       EndpointObserver observer) {
     this.nodes = nodes;
     endpoints = context.getPrimaryCache();
-    resync = new Resync<>(context);
+    resync = new Resync<>(context, RESYNC);
     daemonSets = ours(DaemonSet.class, "daemonsets", context, namespace);
     configMaps = ours(ConfigMap.class, "configmaps", context, namespace);
     pods = ours(Pod.class, "pods", context, namespace);
@@ -61,11 +65,11 @@ public final class Sources {
     return List.of(nodeChanges, daemonSets, configMaps, pods, observations, resync);
   }
 
-  /** Node addresses of the operator's other replicas. */
-  public Set<String> peerAddresses(String own) {
+  /** Node addresses of the operator's replicas. */
+  Set<String> replicaAddresses() {
     return pods.list(p -> "operator".equals(p.getMetadata().getLabels().get(Labels.COMPONENT)))
         .map(p -> p.getStatus() == null ? null : p.getStatus().getHostIP())
-        .filter(a -> a != null && !a.equals(own))
+        .filter(a -> a != null)
         .collect(Collectors.toSet());
   }
 

@@ -14,9 +14,7 @@ public enum Beat {
   /** The agent looks at its node. */
   AGENT(0),
   /** Each replica asks the agents. */
-  REPLICA(8),
-  /** The leader asks the other replicas. */
-  LEADER(16);
+  REPLICA(8);
 
   private static final long SECOND = 1000;
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,8 +10,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads over HTTP what the other replicas observed. A replica on the old or the new holder reaches
@@ -18,17 +28,42 @@ import java.util.concurrent.ConcurrentHashMap;
  * the others.
  */
 public final class PeerTransitions {
-  /** Replicas are asked every second. An older answer may be from before a move. */
+  private static final Logger LOG = LoggerFactory.getLogger(PeerTransitions.class);
+
+  /** An older answer may be from before a move. */
   static final Duration FRESH = Duration.ofSeconds(3);
+
+  /** An answer takes milliseconds. If a later one has news, it starts another reconcile. */
+  private static final Duration PATIENCE = Duration.ofMillis(250);
 
   private final Fetcher fetcher;
   private final Clock clock;
+  private final Executor threads;
+  private final InetSocketAddress self;
+  private final Consumer<String> onChange;
   private final Map<String, Heard> byPeer = new ConcurrentHashMap<>();
   private final Map<String, Instant> heardAt = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<Void>> questions = new ConcurrentHashMap<>();
+  private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
-  public PeerTransitions(Fetcher fetcher, Clock clock) {
+  /**
+   * Asks nobody before {@link #refresh} is called.
+   *
+   * @param threads one virtual thread per task
+   * @param self where this replica serves its pages; the others use the same port
+   * @param onChange gets the name of each resource in an answer that differs from the one before
+   */
+  public PeerTransitions(
+      Fetcher fetcher,
+      Clock clock,
+      Executor threads,
+      InetSocketAddress self,
+      Consumer<String> onChange) {
     this.fetcher = fetcher;
     this.clock = clock;
+    this.threads = threads;
+    this.self = self;
+    this.onChange = onChange;
   }
 
   /**
@@ -51,22 +86,68 @@ public final class PeerTransitions {
   private record Heard(String page, Observations seen) {}
 
   /**
-   * Asks every peer once, one after the other. Blocks for little more than a second per peer. If a
+   * Asks all other replicas at the same time, and waits for at most a quarter of a second. If a
    * peer no longer answers, the moves that it reported earlier are kept, but its current view is
    * unknown.
    */
-  public void refresh(Collection<String> peerAddresses, int port) {
-    for (String address : peerAddresses) {
-      fetcher
-          .text(address, port, "/observations")
-          .flatMap(page -> heard(address, page))
-          .ifPresentOrElse(
-              heard -> {
-                byPeer.put(address, heard);
-                heardAt.put(address, clock.instant());
-              },
-              () -> heardAt.remove(address));
+  public void refresh(Collection<String> replicaAddresses) {
+    questions.keySet().retainAll(replicaAddresses);
+    List<CompletableFuture<?>> expected = new ArrayList<>();
+    for (String address : replicaAddresses) {
+      if (!address.equals(self.getHostString())) {
+        question(address).ifPresent(expected::add);
+      }
     }
+    try {
+      CompletableFuture.allOf(expected.toArray(CompletableFuture[]::new))
+          .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      // The reconcile goes on with the answers that are there.
+    } catch (ExecutionException e) {
+      LOG.warn("another replica could not be asked", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Asks the same replicas as the last time, because they may see trouble that this one does not.
+   */
+  public void refresh() {
+    refresh(Set.copyOf(questions.keySet()));
+  }
+
+  /**
+   * Asks a peer, unless a question is still open. Returns the answer to wait for; empty if the last
+   * question failed, because a dead node must not delay every reconcile.
+   */
+  private Optional<CompletableFuture<?>> question(String address) {
+    CompletableFuture<?> open =
+        questions.compute(
+            address,
+            (_, last) ->
+                last == null || last.isDone()
+                    ? CompletableFuture.runAsync(() -> ask(address), threads)
+                    : last);
+    return silent.contains(address) ? Optional.empty() : Optional.of(open);
+  }
+
+  private void ask(String address) {
+    fetcher
+        .text(address, self.getPort(), "/observations")
+        .flatMap(page -> heard(address, page))
+        .ifPresentOrElse(
+            heard -> {
+              Heard before = byPeer.put(address, heard);
+              heardAt.put(address, clock.instant());
+              if (silent.remove(address) || !heard.equals(before)) {
+                heard.seen().holders().keySet().forEach(onChange);
+              }
+            },
+            () -> {
+              heardAt.remove(address);
+              silent.add(address);
+            });
   }
 
   private Optional<Heard> heard(String address, String page) {

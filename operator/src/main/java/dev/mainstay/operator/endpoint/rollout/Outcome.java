@@ -20,16 +20,17 @@ public record Outcome(
   private static final Duration AFTER_A_STEP = Duration.ofMillis(500);
   private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
   private static final Duration WHILE_IN_DOUBT = Duration.ofSeconds(1);
+  private static final Duration WHILE_STOPPED = Duration.ofSeconds(10);
 
-  /** Events tell of everything that matters. {@code Resync} sends one every ten seconds as well. */
-  private static final Duration AT_REST = Duration.ofSeconds(15);
+  /** Events tell of everything that matters. {@code Resync} sends one every 30 seconds as well. */
+  private static final Duration AT_REST = Duration.ofSeconds(45);
 
   /** Time until the next reconcile, unless an event triggers it earlier. */
   public Duration pause(Snapshot seen, Memory memory) {
     Duration pause =
         switch (step) {
           case Step.Done d -> AT_REST;
-          case Step.Stop s -> AT_REST;
+          case Step.Stop s -> WHILE_STOPPED;
           case Step.Wait w when w.reason() == EndpointReason.SWITCHING_OVER -> AFTER_A_STEP;
           case Step.Wait w -> WHILE_WAITING;
           default -> AFTER_A_STEP;

@@ -17,7 +17,6 @@ class BeatTest {
           AGENT,   2026-12-24T10:00:00.300Z, 700
           AGENT,   2026-12-24T10:00:00.999Z, 1001
           REPLICA, 2026-12-24T10:00:00.300Z, 708
-          LEADER,  2026-12-24T10:00:00.300Z, 716
           AGENT,   1969-12-31T23:59:59.300Z, 700
           """)
   void pauseEndsAtSameMomentOfEachSecond(Beat beat, Instant now, long pause) {

@@ -14,11 +14,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Uses a real HTTP server, to test what is sent over the network. */
 class PeerTransitionsTest {
@@ -31,44 +36,55 @@ class PeerTransitionsTest {
         "heard": ["cp-1", "cp-3"]}}}
       """;
 
-  @Test
-  void silentPeerDoesNotNameHolders() throws IOException {
-    // Given
-    var header = new AtomicReference<String>();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private static final List<String> PEER = List.of("127.0.0.1");
+
+  private final List<String> tokens = new CopyOnWriteArrayList<>();
+  private final List<Runnable> questions = new ArrayList<>();
+  private final List<String> changed = new ArrayList<>();
+  private volatile String page = PAGE;
+  private HttpServer server;
+
+  @BeforeEach
+  void serve() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/observations",
         exchange -> {
-          header.set(exchange.getRequestHeaders().getFirst("Authorization"));
-          byte[] body = PAGE.getBytes(StandardCharsets.UTF_8);
+          tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
+          byte[] body = page.getBytes(StandardCharsets.UTF_8);
           exchange.sendResponseHeaders(200, body.length);
           exchange.getResponseBody().write(body);
           exchange.close();
         });
     server.start();
-    int port = server.getAddress().getPort();
-    var fetcher =
-        new Fetcher(
-            new ObjectMapper().registerModule(new JavaTimeModule()), () -> "t", System::nanoTime);
-    var peers = new PeerTransitions(fetcher, Clock.fixed(NOW, ZoneOffset.UTC));
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void silentPeerDoesNotNameHolders() {
+    // Given
+    PeerTransitions peers = peers(Runnable::run);
 
     // When
     await()
         .atMost(Duration.ofMinutes(1)) // a busy test machine may exceed the time limit for a peer
         .until(
             () -> {
-              peers.refresh(List.of("127.0.0.1"), port);
+              peers.refresh(PEER);
               return !peers.holders("main", NOW).isEmpty();
             });
     var heard = peers.holders("main", NOW.plusSeconds(3));
     var late = peers.holders("main", NOW.plusSeconds(4));
     server.stop(0);
-    peers.refresh(List.of("127.0.0.1"), port);
+    peers.refresh(PEER);
     var silent = peers.holders("main", NOW);
 
     // Then
-    assertThat(header.get()).isEqualTo("Bearer t");
+    assertThat(tokens).containsOnly("Bearer t");
     assertThat(heard)
         .isEqualTo(
             Map.of(
@@ -80,5 +96,58 @@ class PeerTransitionsTest {
                     Set.of("cp-1", "cp-3"))));
     assertThat(late).isEmpty();
     assertThat(silent).isEmpty();
+  }
+
+  @Test
+  @Timeout(60)
+  void slowPeerIsAskedOnceAndItsLateAnswerCounts() {
+    // Given
+    PeerTransitions peers = peers(questions::add);
+
+    // When
+    peers.refresh(PEER);
+    peers.refresh(PEER);
+    var early = peers.holders("main", NOW);
+    questions.forEach(Runnable::run);
+
+    // Then
+    assertThat(early).isEmpty();
+    assertThat(questions).hasSize(1);
+    assertThat(peers.holders("main", NOW)).containsOnlyKeys("cp-2");
+  }
+
+  @Test
+  void onlyNewsStartReconcile() {
+    // Given
+    PeerTransitions peers = peers(Runnable::run);
+    peers.refresh(PEER);
+    changed.clear();
+
+    // When
+    peers.refresh();
+    page = PAGE.replace("cp-3", "cp-4");
+    peers.refresh();
+
+    // Then
+    assertThat(changed).containsExactly("main");
+  }
+
+  @Test
+  void replicaDoesNotAskItself() {
+    // When
+    peers(questions::add).refresh(List.of("127.0.0.2"));
+
+    // Then
+    assertThat(questions).isEmpty();
+  }
+
+  /** The time of the fetcher stands still, so that a busy machine exceeds its limit less often. */
+  private PeerTransitions peers(Executor threads) {
+    return new PeerTransitions(
+        new Fetcher(new ObjectMapper().registerModule(new JavaTimeModule()), () -> "t", () -> 0),
+        Clock.fixed(NOW, ZoneOffset.UTC),
+        threads,
+        InetSocketAddress.createUnresolved("127.0.0.2", server.getAddress().getPort()),
+        changed::add);
   }
 }

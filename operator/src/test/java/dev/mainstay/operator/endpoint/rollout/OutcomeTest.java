@@ -26,7 +26,7 @@ class OutcomeTest {
 
   /** No event tells when an outage or a silence has lasted long enough to count. */
   @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times: {2} s")
-  @CsvSource({", 0, 15", "2, 0, 1", ", 1, 1"})
+  @CsvSource({", 0, 45", "2, 0, 1", ", 1, 1"})
   void endpointIsLookedAtEachSecondWhileTroubleBegins(
       @Nullable Integer down, int failures, int seconds) {
     // Given
