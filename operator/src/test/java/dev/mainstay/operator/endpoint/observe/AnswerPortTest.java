@@ -32,7 +32,6 @@ class AnswerPortTest {
     port =
         new AnswerPort(
             (InetSocketAddress) server.getLocalSocketAddress(), threads, System::nanoTime);
-    threads.execute(this::accept);
   }
 
   @AfterEach
@@ -60,6 +59,9 @@ class AnswerPortTest {
 
   @Test
   void openPortCanBeTouchedAndAsked() throws Exception {
+    // Given
+    threads.execute(this::accept);
+
     // When
     boolean first = touch();
     boolean second = touch();
