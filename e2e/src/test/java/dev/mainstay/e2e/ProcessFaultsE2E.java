@@ -24,8 +24,8 @@ class ProcessFaultsE2E {
   private static final String API_SERVER = "^kube-apiserver";
 
   /**
-   * After this time only the backup has the address. The old holder's agent looks four times a
-   * second, and waits for one more second in case keepalived returns.
+   * After this time only the backup has the address. The old holder's agent notices the end of
+   * keepalived, and waits for one more second in case keepalived returns.
    */
   private static final Duration TAKEOVER = Duration.ofSeconds(2);
 

@@ -39,11 +39,13 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.NotOnlyStatus;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -72,6 +74,8 @@ import org.jspecify.annotations.Nullable;
 @ControllerConfiguration(
     name = "controlplaneendpoint",
     fieldManager = ServerSideApply.FIELD_MANAGER,
+    generationAwareEventProcessing = false,
+    informer = @Informer(onUpdateFilter = NotOnlyStatus.class),
     // Only endpoints with deletionPolicy Delete need a finalizer. JOSDK's Cleaner adds it to all.
     triggerReconcilerOnAllEvents = true)
 @GradualRetry(maxAttempts = -1, maxInterval = 10_000)
