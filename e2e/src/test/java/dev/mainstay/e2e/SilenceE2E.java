@@ -23,7 +23,7 @@ class SilenceE2E {
               + "|configmaps)\".*verb=\"(APPLY|PATCH|POST|PUT|DELETE)\".*\\} (\\d+)");
 
   /**
-   * Long enough for several reconciles, one every 5 s. Too short for two heartbeats of
+   * Long enough for a periodic reconcile of each resource. Too short for two heartbeats of
    * EtcdTopology, one every minute.
    */
   private static final Duration WATCHED = Duration.ofSeconds(40);

@@ -81,6 +81,7 @@ import org.jspecify.annotations.Nullable;
 @GradualRetry(maxAttempts = -1, maxInterval = 10_000)
 public final class ControlPlaneEndpointReconciler implements Reconciler<ControlPlaneEndpoint> {
   private static final Duration WHILE_REMOVING = Duration.ofSeconds(1);
+  private static final Duration AFTER_FINALIZER = Duration.ofMillis(500);
 
   private final EndpointDependencies on;
   private final Reporter reporter;
@@ -169,7 +170,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     removal.keepFinalizer(endpoint);
     EndpointPlan plan = seen.plan();
     Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
-    Duration longest = outcome.pause(seen, memory);
+    Duration longest =
+        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen, memory) : AFTER_FINALIZER;
     Duration pause =
         FailoverHistory.settling(seen.moves(), seen.now())
             .filter(settling -> settling.compareTo(longest) < 0)

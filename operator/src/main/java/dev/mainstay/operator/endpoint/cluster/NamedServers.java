@@ -21,7 +21,9 @@ import org.slf4j.LoggerFactory;
  * kubeconfig comes from them. They are read again after half a minute.
  */
 public final class NamedServers {
-  private static final Duration KEPT = Duration.ofSeconds(30);
+  /** A little less than the time between two reconciles at rest. */
+  private static final Duration KEPT = Duration.ofSeconds(25);
+
   private static final Logger LOG = LoggerFactory.getLogger(NamedServers.class);
 
   private static final List<Source> SOURCES =

@@ -59,15 +59,18 @@ public final class Remover {
     this.applier = applier;
   }
 
+  /** Whether the resource has the finalizer exactly if its policy is Delete. */
+  public static boolean hasRightFinalizer(ControlPlaneEndpoint endpoint) {
+    boolean wanted = endpoint.getSpec().deletionPolicy() == DeletionPolicy.Delete;
+    return wanted == endpoint.hasFinalizer(FINALIZER);
+  }
+
   /** Adds the finalizer if the policy is Delete, and removes it if it is not. */
   public void keepFinalizer(ControlPlaneEndpoint endpoint) {
-    boolean wanted = endpoint.getSpec().deletionPolicy() == DeletionPolicy.Delete;
-    if (wanted != endpoint.hasFinalizer(FINALIZER)) {
+    if (!hasRightFinalizer(endpoint)) {
       List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
-      if (wanted) {
+      if (!finalizers.remove(FINALIZER)) {
         finalizers.add(FINALIZER);
-      } else {
-        finalizers.remove(FINALIZER);
       }
       try {
         patch(endpoint, finalizers);
@@ -75,7 +78,7 @@ public final class Remover {
         if (!ServerSideApply.isConflict(e)) {
           throw e;
         }
-        // The cached object is stale. Its update triggers the next reconcile, which tries again.
+        // The cached object is stale. The next reconcile follows soon, and tries again.
       }
     }
   }

@@ -30,8 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class PeerTransitions {
   private static final Logger LOG = LoggerFactory.getLogger(PeerTransitions.class);
 
-  /** An older answer may be from before a move. */
-  static final Duration FRESH = Duration.ofSeconds(3);
+  /**
+   * Replicas are asked at least every ten seconds. An answer counts until the next question ends.
+   */
+  static final Duration FRESH = Duration.ofSeconds(12);
 
   /** An answer takes milliseconds. If a later one has news, it starts another reconcile. */
   private static final Duration PATIENCE = Duration.ofMillis(250);
@@ -92,6 +94,7 @@ public final class PeerTransitions {
    */
   public void refresh(Collection<String> replicaAddresses) {
     questions.keySet().retainAll(replicaAddresses);
+    heardAt.keySet().retainAll(replicaAddresses);
     List<CompletableFuture<?>> expected = new ArrayList<>();
     for (String address : replicaAddresses) {
       if (!address.equals(self.getHostString())) {

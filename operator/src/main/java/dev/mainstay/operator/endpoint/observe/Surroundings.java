@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * an address. It asks in the background, and returns the last answer at once.
  */
 public final class Surroundings {
-  private static final Duration AT_REST = Duration.ofMinutes(1);
+  /** Every second reconcile at rest, so once a minute. */
+  private static final Duration AT_REST = Duration.ofSeconds(55);
 
   /** Shorter interval, used while an endpoint waits for an address to become free. */
   private static final Duration WAITED_FOR = Duration.ofSeconds(5);

@@ -77,8 +77,8 @@ class PeerTransitionsTest {
               peers.refresh(PEER);
               return !peers.holders("main", NOW).isEmpty();
             });
-    var heard = peers.holders("main", NOW.plusSeconds(3));
-    var late = peers.holders("main", NOW.plusSeconds(4));
+    var heard = peers.holders("main", NOW.plusSeconds(12));
+    var late = peers.holders("main", NOW.plusSeconds(13));
     server.stop(0);
     peers.refresh(PEER);
     var silent = peers.holders("main", NOW);

@@ -25,17 +25,17 @@ class OutcomeTest {
       new NodeReport("cp-1", List.of(), null, Map.of(), List.of(), List.of(), true, null);
 
   /** No event tells when an outage or a silence has lasted long enough to count. */
-  @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times: {2} s")
-  @CsvSource({", 0, 45", "2, 0, 1", ", 1, 1"})
-  void endpointIsLookedAtEachSecondWhileTroubleBegins(
-      @Nullable Integer down, int failures, int seconds) {
+  @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times, answers {2}: {3} s")
+  @CsvSource({", 0, true, 45", "2, 0, false, 1", ", 1, true, 1", ", 0, false, 2"})
+  void endpointIsLookedAtOftenWhileTroubleBegins(
+      @Nullable Integer down, int failures, boolean answers, int seconds) {
     // Given
     Instant since = down == null ? null : NOW.minusSeconds(down);
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
             .node("cp-1", "192.0.2.1", false)
             .sight(new NodeSight("cp-1", REPORT, NOW.minusSeconds(3), failures))
-            .answer("192.0.2.100", new AddressView("cp-1", down == null, NOW, since))
+            .answer("192.0.2.100", new AddressView("cp-1", answers, NOW, since))
             .build();
     var plan =
         new EndpointPlan("main", seen.spec(), 0, List.of(), List.of(), new Allocation(0, Map.of()));
