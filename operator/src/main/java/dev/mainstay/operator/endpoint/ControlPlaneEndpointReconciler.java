@@ -170,8 +170,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     removal.keepFinalizer(endpoint);
     EndpointPlan plan = seen.plan();
     Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
-    Duration longest =
-        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen, memory) : AFTER_FINALIZER;
+    Duration longest = Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : AFTER_FINALIZER;
     Duration pause =
         FailoverHistory.settling(seen.moves(), seen.now())
             .filter(settling -> settling.compareTo(longest) < 0)

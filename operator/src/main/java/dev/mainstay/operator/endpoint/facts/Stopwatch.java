@@ -35,9 +35,4 @@ public final class Stopwatch<K> {
   public void retain(Collection<K> things) {
     begun.keySet().retainAll(things);
   }
-
-  /** Whether the condition held at its last measurement. */
-  public boolean runs(K what) {
-    return begun.containsKey(what);
-  }
 }

@@ -2,8 +2,6 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
-import dev.mainstay.operator.endpoint.facts.Memory.Span;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -27,7 +25,7 @@ public record Outcome(
   private static final Duration AT_REST = Duration.ofSeconds(45);
 
   /** Time until the next reconcile, unless an event triggers it earlier. */
-  public Duration pause(Snapshot seen, Memory memory) {
+  public Duration pause(Snapshot seen) {
     Duration pause =
         switch (step) {
           // The first answer of an address is no move, so no event tells of it.
@@ -40,8 +38,8 @@ public record Outcome(
         };
     // No event arrives when a doubt has lasted long enough to change the conditions.
     boolean doubt =
-        memory.spans.runs(Span.HOLDER_IN_DOUBT)
-            || memory.spans.runs(Span.ONE_SIDED)
+        seen.holders().doubt().isPresent()
+            || !seen.holders().oneSided().isEmpty()
             || seen.expectsChange();
     return doubt && pause.compareTo(WHILE_IN_DOUBT) > 0 ? WHILE_IN_DOUBT : pause;
   }

@@ -5,24 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OutcomeTest {
   private static final Instant NOW = SnapshotBuilder.NOW;
-  private static final NodeReport REPORT =
-      new NodeReport("cp-1", List.of(), null, Map.of(), List.of(), List.of(), true, null);
 
   /** No event tells when an outage or a silence has lasted long enough to count. */
   @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times, answers {2}: {3} s")
@@ -34,14 +33,39 @@ class OutcomeTest {
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
             .node("cp-1", "192.0.2.1", false)
-            .sight(new NodeSight("cp-1", REPORT, NOW.minusSeconds(3), failures))
+            .sight(holder("cp-1", failures))
             .answer("192.0.2.100", new AddressView("cp-1", answers, NOW, since))
             .build();
-    var plan =
-        new EndpointPlan("main", seen.spec(), 0, List.of(), List.of(), new Allocation(0, Map.of()));
-    var outcome = new Outcome(plan, Rendering.NONE, new Step.Done(), null);
 
     // Then
-    assertThat(outcome.pause(seen, new Memory("uid", () -> 0))).hasSeconds(seconds);
+    assertThat(pause(seen)).hasSeconds(seconds);
+  }
+
+  @Test
+  void firstSightOfTwoHoldersIsFollowedByNextLookSoon() {
+    // Given
+    Snapshot seen =
+        new SnapshotBuilder(Specs.with(""))
+            .node("cp-1", "192.0.2.1", false)
+            .node("cp-2", "192.0.2.2", false)
+            .sight(holder("cp-1", 0))
+            .sight(holder("cp-2", 0))
+            .build();
+
+    // Then
+    assertThat(pause(seen)).hasSeconds(1);
+  }
+
+  private static NodeSight holder(String node, int failures) {
+    var vrrp = new NodeReport.Vrrp("192.0.2.100", "eth0", "MASTER", null, true);
+    var report =
+        new NodeReport(node, List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
+    return new NodeSight(node, report, NOW, failures);
+  }
+
+  private static Duration pause(Snapshot seen) {
+    var plan =
+        new EndpointPlan("main", seen.spec(), 0, List.of(), List.of(), new Allocation(0, Map.of()));
+    return new Outcome(plan, Rendering.NONE, new Step.Done(), null).pause(seen);
   }
 }
