@@ -37,14 +37,14 @@ final class Heap {
       for (int round = 1; true; round++) {
         Thread.sleep(pause);
         pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
-        if (isWorthIt(used(), alive)) {
-          alive = collect();
-        }
+        // One collection in a round at most, because the probes stand still meanwhile.
         // If so much more is alive, a roll-out has probably filled the caches.
         if (isWorthIt(alive, cleared) || round % ROUNDS_PER_CLEARANCE == FIRST_CLEARANCE) {
           clear.run();
           cleared = collect();
           alive = cleared;
+        } else if (isWorthIt(used(), alive)) {
+          alive = collect();
         }
       }
     } catch (InterruptedException e) {
@@ -67,7 +67,7 @@ final class Heap {
   }
 
   /**
-   * Whether a collection would free much. It stops the process for some 30 ms.
+   * Whether a collection would free much. It stops the process for 30 to 100 ms.
    *
    * @param alive what was left after the last collection; 0 if there was none
    */
