@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -8,10 +9,14 @@ import org.jspecify.annotations.Nullable;
  * Derives transitions from the attempts to reach one virtual IP. The attempts must arrive in the
  * order of their start.
  *
- * <p>An outage lasts from the start of the first failed attempt to the start of the first
- * successful one. The lab's probe uses the same rule. Not thread-safe.
+ * <p>An outage began between the last good attempt and the first failed one, and ended between the
+ * last failed one and the first good one. We take the middle of both gaps (ADR 0051). Not
+ * thread-safe.
  */
 public final class OutageTracker {
+  /** A longer gap means that this replica did not look. It must not become a long outage. */
+  private static final Duration LONGEST_GAP = Duration.ofMillis(250);
+
   /**
    * One probe of a virtual IP.
    *
@@ -30,6 +35,8 @@ public final class OutageTracker {
   private @Nullable String holder;
   private @Nullable Attempt firstFailed;
   private int failed;
+  private long previousNanos;
+  private long outageBeganNanos;
 
   public OutageTracker(String address, String observer) {
     this.address = address;
@@ -41,6 +48,12 @@ public final class OutageTracker {
    * holder.
    */
   public Optional<Transition> accept(Attempt attempt) {
+    long gap = Math.min(attempt.startedNanos() - previousNanos, LONGEST_GAP.toNanos());
+    long middle = attempt.startedNanos() - gap / 2;
+    previousNanos = attempt.startedNanos();
+    if (firstFailed == null) {
+      outageBeganNanos = middle;
+    }
     String now = attempt.holder();
     if (now == null) {
       // Before the first answer there is no service whose outage could be measured.
@@ -50,21 +63,21 @@ public final class OutageTracker {
       }
       return Optional.empty();
     }
-    Optional<Transition> transition = transition(now, attempt);
+    Optional<Transition> transition = transition(now, attempt, middle - outageBeganNanos);
     holder = now;
     firstFailed = null;
     failed = 0;
     return transition;
   }
 
-  private Optional<Transition> transition(String now, Attempt attempt) {
+  private Optional<Transition> transition(String now, Attempt attempt, long outageNanos) {
     String before = holder;
     Attempt first = firstFailed;
     if (before == null || (first == null && before.equals(now))) {
       return Optional.empty();
     }
     Instant at = first == null ? attempt.startedAt() : first.startedAt();
-    long outage = first == null ? 0 : (attempt.startedNanos() - first.startedNanos()) / 1_000_000;
+    long outage = Duration.ofNanos(outageNanos).toMillis();
     return Optional.of(new Transition(address, before, now, at, outage, failed, observer));
   }
 

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param to holder after; equal to {@code from} if the same node answers again
  * @param at start of the first failed attempt; if none failed, start of the first attempt that the
  *     new holder answered
- * @param outageMillis time from the start of the first failed attempt to the start of the next
- *     successful one; 0 if no attempt failed
+ * @param outageMillis time without an answer, see {@link OutageTracker}; 0 if no attempt failed
  * @param failedAttempts attempts that failed in between
  * @param observer node of the replica
  */

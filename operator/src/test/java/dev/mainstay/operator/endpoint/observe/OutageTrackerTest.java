@@ -14,12 +14,15 @@ class OutageTrackerTest {
 
   /**
    * Each character is one attempt, 25 ms after the one before: the letter of the node that
-   * answered, or '.' for no answer.
+   * answered, or '.' for no answer. With '_', there is no attempt.
    */
   private static List<Transition> fold(String attempts) {
     var tracker = new OutageTracker("192.0.2.100", "c");
     List<Transition> seen = new ArrayList<>();
     for (int i = 0; i < attempts.length(); i++) {
+      if (attempts.charAt(i) == '_') {
+        continue;
+      }
       String holder = attempts.charAt(i) == '.' ? null : attempts.substring(i, i + 1);
       tracker
           .accept(new Attempt(i * 25_000_000L, START.plusMillis(i * 25L), holder))
@@ -33,9 +36,13 @@ class OutageTrackerTest {
     "aaaa...bbb, a, b, 100, 75, 3",
     "aabb,       a, b, 50,  0,  0",
     "aa..aa,     a, a, 50,  50, 2",
-    "...aa.b,    a, b, 125, 25, 1"
+    "...aa.b,    a, b, 125, 25, 1",
+    "a__...b,    a, b, 75,  100, 3",
+    "a...__b,    a, b, 25,  100, 3",
+    "a____b,     a, b, 125, 0,  0",
+    "a___________________..b, a, b, 500, 162, 2"
   })
-  void outageLastsFromFirstFailedToFirstGoodAttempt(
+  void outageBeginsAndEndsHalfwayBetweenTwoAttempts(
       String attempts, String from, String to, long at, long outage, int failed) {
     assertThat(fold(attempts))
         .containsExactly(
