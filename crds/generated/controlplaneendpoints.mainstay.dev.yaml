@@ -478,7 +478,7 @@ spec:
                           maxLength: 16
                           type: string
                         outageMillis:
-                          description: "Milliseconds from the start of the first failed attempt to the start of the first good one, as seen by a replica on neither node."
+                          description: "Milliseconds in which the virtual IP did not answer, as seen by a replica on neither node."
                           maximum: 8.64E7
                           minimum: 0.0
                           type: integer
@@ -526,7 +526,7 @@ spec:
                         maxLength: 16
                         type: string
                       outageMillis:
-                        description: "Milliseconds from the start of the first failed attempt to the start of the first good one, as seen by a replica on neither node."
+                        description: "Milliseconds in which the virtual IP did not answer, as seen by a replica on neither node."
                         maximum: 8.64E7
                         minimum: 0.0
                         type: integer

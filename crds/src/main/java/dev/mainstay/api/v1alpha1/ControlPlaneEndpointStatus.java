@@ -118,8 +118,8 @@ public record ControlPlaneEndpointStatus(
       @Min(0)
           @Max(86_400_000)
           @JsonPropertyDescription(
-              "Milliseconds from the start of the first failed attempt to the start of the first"
-                  + " good one, as seen by a replica on neither node.")
+              "Milliseconds in which the virtual IP did not answer,"
+                  + " as seen by a replica on neither node.")
           @Nullable Integer outageMillis,
       @Size(max = 16) @JsonPropertyDescription("outageMillis with its unit, for the table.")
           @Nullable String outage,
