@@ -44,7 +44,6 @@ public final class PeerTransitions {
   private final InetSocketAddress self;
   private final Consumer<String> onChange;
   private final Map<String, Heard> byPeer = new ConcurrentHashMap<>();
-  private final Map<String, Instant> heardAt = new ConcurrentHashMap<>();
   private final Map<String, CompletableFuture<Void>> questions = new ConcurrentHashMap<>();
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
@@ -85,7 +84,7 @@ public final class PeerTransitions {
   }
 
   /** The last answer of a peer, as text and parsed. Most answers are the same as the one before. */
-  private record Heard(String page, Observations seen) {}
+  private record Heard(String page, Observations seen, Instant at) {}
 
   /**
    * Asks all other replicas at the same time, and waits for at most a quarter of a second. If a
@@ -94,7 +93,6 @@ public final class PeerTransitions {
    */
   public void refresh(Collection<String> replicaAddresses) {
     questions.keySet().retainAll(replicaAddresses);
-    heardAt.keySet().retainAll(replicaAddresses);
     List<CompletableFuture<?>> expected = new ArrayList<>();
     for (String address : replicaAddresses) {
       if (!address.equals(self.getHostString())) {
@@ -142,22 +140,20 @@ public final class PeerTransitions {
         .ifPresentOrElse(
             heard -> {
               Heard before = byPeer.put(address, heard);
-              heardAt.put(address, clock.instant());
-              if (silent.remove(address) || !heard.equals(before)) {
+              if (silent.remove(address) || before == null || !heard.page().equals(before.page())) {
                 heard.seen().holders().keySet().forEach(onChange);
               }
             },
-            () -> {
-              heardAt.remove(address);
-              silent.add(address);
-            });
+            () -> silent.add(address));
   }
 
   private Optional<Heard> heard(String address, String page) {
     Heard before = byPeer.get(address);
-    return before != null && before.page().equals(page)
-        ? Optional.of(before)
-        : fetcher.parsed(page, Observations.class).map(seen -> new Heard(page, seen));
+    Optional<Observations> parsed =
+        before != null && before.page().equals(page)
+            ? Optional.of(before.seen())
+            : fetcher.parsed(page, Observations.class);
+    return parsed.map(seen -> new Heard(page, seen, clock.instant()));
   }
 
   /**
@@ -166,10 +162,10 @@ public final class PeerTransitions {
    */
   public Map<String, HolderSight> holders(String endpoint, Instant now) {
     Map<String, HolderSight> seen = new TreeMap<>();
-    heardAt.forEach(
-        (address, at) -> {
-          Heard heard = byPeer.get(address);
-          if (heard != null && Duration.between(at, now).abs().compareTo(FRESH) <= 0) {
+    byPeer.forEach(
+        (address, heard) -> {
+          boolean answers = questions.containsKey(address) && !silent.contains(address);
+          if (answers && Duration.between(heard.at(), now).abs().compareTo(FRESH) <= 0) {
             Observations said = heard.seen();
             seen.put(said.observer(), said.holders().getOrDefault(endpoint, HolderSight.NOTHING));
           }

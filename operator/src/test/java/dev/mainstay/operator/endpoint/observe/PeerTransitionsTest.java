@@ -133,6 +133,19 @@ class PeerTransitionsTest {
   }
 
   @Test
+  void removedPeerDoesNotNameHolders() {
+    // Given
+    PeerTransitions peers = peers(Runnable::run);
+    peers.refresh(PEER);
+
+    // When
+    peers.refresh(List.of());
+
+    // Then
+    assertThat(peers.holders("main", NOW)).isEmpty();
+  }
+
+  @Test
   void replicaDoesNotAskItself() {
     // When
     peers(questions::add).refresh(List.of("127.0.0.2"));
