@@ -33,16 +33,10 @@ class LoadBalancerCheckTest {
    */
   @Test
   void nodeIsFitWhileOneAnswersAndNoneHangs() throws IOException {
-    // Given
-    Files.writeString(directory.resolve("lb.cfg"), LOAD_BALANCER);
-
     // When
     String output =
-        DataPlaneImage.check(
-                directory,
-                """
-                exec 2>/dev/null
-                mkdir -p /run/mainstay
+        run(
+            """
                 start() { MAINSTAY_HEALTH_PORT=$1 haproxy -db -f /check/lb.cfg & sleep 1; }
                 check() { mainstay-check 9441 9442 $2; echo "$1: $?"; }
                 check "none"
@@ -65,8 +59,7 @@ class LoadBalancerCheckTest {
                 (sleep 0.3; kill -KILL $a $b) &
                 check "both end"
                 check "none, but the API server stands in" /check/lb.cfg
-                """)
-            .output();
+                """);
 
     // Then
     assertThat(output.lines())
@@ -84,16 +77,10 @@ class LoadBalancerCheckTest {
   /** A short run would be over before each fault. */
   @Test
   void runAfterCalmOneWatchesForSeconds() throws IOException {
-    // Given
-    Files.writeString(directory.resolve("lb.cfg"), LOAD_BALANCER);
-
     // When
     String output =
-        DataPlaneImage.check(
-                directory,
-                """
-                exec 2>/dev/null
-                mkdir -p /run/mainstay
+        run(
+            """
                 MAINSTAY_HEALTH_PORT=9441 haproxy -db -f /check/lb.cfg & a=$!
                 calm() {
                   for _ in $(seq 20); do [ -e /run/mainstay/calm ] || mainstay-check 9441; done
@@ -109,11 +96,17 @@ class LoadBalancerCheckTest {
                 fault STOP
                 kill -CONT $a
                 fault KILL
-                """)
-            .output();
+                """);
 
     // Then
     assertThat(output.lines())
         .containsExactly("not calm after a run that was ended", "STOP: 1", "KILL: 1");
+  }
+
+  /** Runs the script in the image and returns what it printed. */
+  private String run(String script) throws IOException {
+    Files.writeString(directory.resolve("lb.cfg"), LOAD_BALANCER);
+    return DataPlaneImage.check(directory, "exec 2>/dev/null; mkdir -p /run/mainstay\n" + script)
+        .output();
   }
 }
