@@ -81,7 +81,6 @@ import org.jspecify.annotations.Nullable;
 @GradualRetry(maxAttempts = -1, maxInterval = 10_000)
 public final class ControlPlaneEndpointReconciler implements Reconciler<ControlPlaneEndpoint> {
   private static final Duration WHILE_REMOVING = Duration.ofSeconds(1);
-  private static final Duration AFTER_FINALIZER = Duration.ofMillis(500);
 
   private final EndpointDependencies on;
   private final Reporter reporter;
@@ -170,7 +169,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     removal.keepFinalizer(endpoint);
     EndpointPlan plan = seen.plan();
     Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
-    Duration longest = Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : AFTER_FINALIZER;
+    Duration longest =
+        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
     Duration pause =
         FailoverHistory.settling(seen.moves(), seen.now())
             .filter(settling -> settling.compareTo(longest) < 0)
