@@ -26,7 +26,7 @@ final class VipProber implements AutoCloseable {
       Clock clock,
       LongSupplier nanos,
       Consumer<Transition> onTransition,
-      Runnable onOutage) {
+      Runnable onNews) {
     this.watch =
         new VipWatch(
             new OutageTracker(address, viewpoint.get().self()),
@@ -34,7 +34,7 @@ final class VipProber implements AutoCloseable {
             new AnswerPort(new InetSocketAddress(address, port), threads, nanos),
             nanos.getAsLong(),
             onTransition,
-            onOutage);
+            onNews);
     this.clock = clock;
     this.nanos = nanos;
     this.round = new LoopGuard("questions to " + address);

@@ -80,7 +80,7 @@ final class VipWatch {
 
   private final Line line;
   private final Consumer<Transition> onTransition;
-  private final Runnable onOutage;
+  private final Runnable onNews;
   private final OutageTracker tracker;
   private final Supplier<Viewpoint> viewpoint;
 
@@ -107,7 +107,7 @@ final class VipWatch {
    * Creates a watch.
    *
    * @param onTransition gets each move of the address, and each outage after its end
-   * @param onOutage called once in an outage that is not brief
+   * @param onNews called at the first answer, and once in an outage that is not brief
    */
   VipWatch(
       OutageTracker tracker,
@@ -115,12 +115,12 @@ final class VipWatch {
       Line line,
       long now,
       Consumer<Transition> onTransition,
-      Runnable onOutage) {
+      Runnable onNews) {
     this.tracker = tracker;
     this.viewpoint = viewpoint;
     this.line = line;
     this.onTransition = onTransition;
-    this.onOutage = onOutage;
+    this.onNews = onNews;
     this.next = now;
     this.newest = now - 1;
     this.closelyUntil = now + STEADY.toNanos();
@@ -200,6 +200,7 @@ final class VipWatch {
       }
       var _ = tracker.accept(before);
     }
+    boolean firstAnswer = attempt.good() && tracker.holder().isEmpty();
     Optional<Transition> transition = tracker.accept(attempt);
     if (!attempt.good() || transition.isPresent()) {
       closelyUntil = now + STEADY.toNanos();
@@ -216,8 +217,8 @@ final class VipWatch {
             .downSince()
             .filter(since -> Duration.between(since, attempt.startedAt()).compareTo(BRIEF) >= 0)
             .isPresent();
-    if (lasts && !told) {
-      onOutage.run();
+    if (firstAnswer || (lasts && !told)) {
+      onNews.run();
     }
     told = lasts;
   }

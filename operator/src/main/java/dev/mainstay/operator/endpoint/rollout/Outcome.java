@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.EndpointReason;
 import java.time.Duration;
@@ -28,8 +27,6 @@ public record Outcome(
   public Duration pause(Snapshot seen) {
     Duration pause =
         switch (step) {
-          // The first answer of an address is no move, so no event tells of it.
-          case Step.Done d when !allAnswer(seen) -> WHILE_WAITING;
           case Step.Done d -> AT_REST;
           case Step.Stop s -> WHILE_STOPPED;
           case Step.Wait w when w.reason() == EndpointReason.SWITCHING_OVER -> AFTER_A_STEP;
@@ -42,9 +39,5 @@ public record Outcome(
             || !seen.holders().oneSided().isEmpty()
             || seen.expectsChange();
     return doubt && pause.compareTo(WHILE_IN_DOUBT) > 0 ? WHILE_IN_DOUBT : pause;
-  }
-
-  private static boolean allAnswer(Snapshot seen) {
-    return seen.view().addresses().values().stream().allMatch(AddressView::answering);
   }
 }

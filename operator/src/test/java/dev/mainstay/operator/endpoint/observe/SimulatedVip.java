@@ -35,8 +35,8 @@ final class SimulatedVip implements VipWatch.Line {
   /** Number of connections that were opened without a question. */
   int touches;
 
-  /** Number of outages that were told before their end. */
-  int outagesTold;
+  /** How often the watch told of something that is no transition. */
+  int news;
 
   /** Number of questions. */
   int questions;
@@ -58,7 +58,7 @@ final class SimulatedVip implements VipWatch.Line {
             this,
             now,
             seen::add,
-            () -> outagesTold++);
+            () -> news++);
   }
 
   /** This node answers from now on. A connection that is being opened breaks. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +52,7 @@ class VipWatchTest {
     // Given
     vip.refuses = true;
     vip.pass(MINUTE);
+    vip.news = 0;
 
     // When
     vip.nobody();
@@ -59,7 +61,23 @@ class VipWatchTest {
     vip.pass(MINUTE);
 
     // Then
-    assertThat(vip.outagesTold).isEqualTo(told);
+    assertThat(vip.news).isEqualTo(told);
+  }
+
+  @Test
+  void firstAnswerIsToldOnce() {
+    // Given
+    vip.nobody();
+    vip.pass(MINUTE);
+    int before = vip.news;
+
+    // When
+    vip.holder("a");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(before).isZero();
+    assertThat(vip.news).isOne();
   }
 
   /** A connection that is being opened breaks when the address moves. */

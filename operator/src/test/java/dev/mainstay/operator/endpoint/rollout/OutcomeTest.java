@@ -24,17 +24,17 @@ class OutcomeTest {
   private static final Instant NOW = SnapshotBuilder.NOW;
 
   /** No event tells when an outage or a silence has lasted long enough to count. */
-  @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times, answers {2}: {3} s")
-  @CsvSource({", 0, true, 45", "2, 0, false, 1", ", 1, true, 1", ", 0, false, 2"})
+  @ParameterizedTest(name = "down for {0} s, polls of a node failed {1} times: {2} s")
+  @CsvSource({", 0, 45", "2, 0, 1", ", 1, 1"})
   void endpointIsLookedAtOftenWhileTroubleBegins(
-      @Nullable Integer down, int failures, boolean answers, int seconds) {
+      @Nullable Integer down, int failures, int seconds) {
     // Given
     Instant since = down == null ? null : NOW.minusSeconds(down);
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
             .node("cp-1", "192.0.2.1", false)
             .sight(holder("cp-1", failures))
-            .answer("192.0.2.100", new AddressView("cp-1", answers, NOW, since))
+            .answer("192.0.2.100", new AddressView("cp-1", down == null, NOW, since))
             .build();
 
     // Then
