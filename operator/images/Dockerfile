@@ -15,7 +15,10 @@
 # finds it.
 # Virtual threads are not preempted: with a carrier for each of two cores, reading two long lists
 # would hold up the probes. With eight, the kernel shares the cores out.
-# ReservedCodeCacheSize: compiled methods that nobody calls any more are dropped only when this is nearly full.
+# ReservedCodeCacheSize and SweeperThreshold: new compiled code must not start a full collection. A failover runs
+# new code, and the probes would stand still while they measure it (ADR 0051).
+# NmethodSweepActivity: the operator's own collections drop the compiled methods that nobody calls any more.
+# useNativeAccessorOnly: reflection would generate classes while the replica starts.
 # TrimNativeHeapInterval: the compiler leaves 5 MiB of free memory behind, and glibc would keep them.
 # AsyncDeflationInterval: the JVM would look for unused locks four times a second.
 # The HTTP client keeps a connection for a minute without a request. etcd's metrics are read every 30 s, which
@@ -26,7 +29,8 @@ ARG JVM_OPTIONS="\
 -XX:+UseSerialGC -Xms12m -Xmn4m -Xmx96m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps \
 -XX:MarkSweepDeadRatio=0 -XX:SoftRefLRUPolicyMSPerMB=0 \
 -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 \
--XX:ReservedCodeCacheSize=16m -XX:TrimNativeHeapInterval=15000 \
+-XX:ReservedCodeCacheSize=32m -XX:SweeperThreshold=100 -XX:NmethodSweepActivity=2000 \
+-XX:TrimNativeHeapInterval=15000 -Djdk.reflect.useNativeAccessorOnly=true \
 -Djdk.virtualThreadScheduler.parallelism=8 -Djdk.httpclient.keepalivetimeout=60 \
 -XX:+CrashOnOutOfMemoryError -XX:-CreateCoredumpOnCrash -XX:ErrorFile=/dev/stderr \
 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AsyncDeflationInterval=5000 \
