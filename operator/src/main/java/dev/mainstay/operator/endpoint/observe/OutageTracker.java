@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class OutageTracker {
-  /** A longer gap means that this replica did not look. It must not become a long outage. */
-  private static final Duration LONGEST_GAP = Duration.ofMillis(250);
+  /**
+   * A longer gap means that this replica did not look. Half of this one is still an acceptable
+   * error.
+   */
+  private static final Duration LONGEST_GAP = Duration.ofMillis(80);
 
   /**
    * One probe of a virtual IP.

@@ -40,7 +40,7 @@ class OutageTrackerTest {
     "a__...b,    a, b, 75,  100, 3",
     "a...__b,    a, b, 25,  100, 3",
     "a____b,     a, b, 125, 0,  0",
-    "a___________________..b, a, b, 500, 162, 2"
+    "a___________________..b, a, b, 500, 77, 2"
   })
   void outageBeginsAndEndsHalfwayBetweenTwoAttempts(
       String attempts, String from, String to, long at, long outage, int failed) {
