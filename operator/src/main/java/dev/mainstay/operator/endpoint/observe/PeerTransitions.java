@@ -93,6 +93,17 @@ public final class PeerTransitions {
    */
   public void refresh(Collection<String> replicaAddresses) {
     questions.keySet().retainAll(replicaAddresses);
+    askAll(replicaAddresses);
+  }
+
+  /**
+   * Asks the same replicas as the last time, because they may see trouble that this one does not.
+   */
+  public void refresh() {
+    askAll(Set.copyOf(questions.keySet()));
+  }
+
+  private void askAll(Collection<String> replicaAddresses) {
     List<CompletableFuture<?>> expected = new ArrayList<>();
     for (String address : replicaAddresses) {
       if (!address.equals(self.getHostString())) {
@@ -109,13 +120,6 @@ public final class PeerTransitions {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  /**
-   * Asks the same replicas as the last time, because they may see trouble that this one does not.
-   */
-  public void refresh() {
-    refresh(Set.copyOf(questions.keySet()));
   }
 
   /**
