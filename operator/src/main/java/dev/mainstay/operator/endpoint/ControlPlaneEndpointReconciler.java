@@ -169,15 +169,21 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     removal.keepFinalizer(endpoint);
     EndpointPlan plan = seen.plan();
     Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
+    UpdateControl<ControlPlaneEndpoint> told = reporter.report(seen, memory, outcome);
+    return StatusWriter.written(
+        told.rescheduleAfter(pause(seen, memory, outcome)), endpoint, context);
+  }
+
+  /** Time until the next reconcile. Call it after the report, which finds the withdrawals. */
+  private static Duration pause(Snapshot seen, Memory memory, Outcome outcome) {
     Duration longest =
-        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
-    Duration pause =
-        FailoverHistory.settling(seen.moves(), seen.now())
-            .filter(settling -> settling.compareTo(longest) < 0)
-            .orElse(longest);
-    UpdateControl<ControlPlaneEndpoint> told =
-        reporter.report(seen, memory, outcome).rescheduleAfter(pause);
-    return StatusWriter.written(told, endpoint, context);
+        Remover.hasRightFinalizer(seen.endpoint())
+            ? outcome.pause(seen)
+            : StatusWriter.AFTER_CONFLICT;
+    var moves = seen.spec().routed() ? memory.withdrawals.moves() : seen.moves();
+    return FailoverHistory.settling(moves, seen.now())
+        .filter(settling -> settling.compareTo(longest) < 0)
+        .orElse(longest);
   }
 
   /**

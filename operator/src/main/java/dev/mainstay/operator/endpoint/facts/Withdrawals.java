@@ -56,6 +56,11 @@ public final class Withdrawals {
     return moves;
   }
 
+  /** The last result of {@link #next}. */
+  public List<Transition> moves() {
+    return moves;
+  }
+
   /** A new leader knows from the status who announced the addresses. */
   private static Map<String, Set<String>> fromStatus(Snapshot seen) {
     Map<String, Set<String>> known = new TreeMap<>();
