@@ -41,7 +41,7 @@ public record Holders(
    * The prober starts an attempt at least once a second. Two seconds without one mean that the
    * prober is stuck.
    */
-  private static final Duration FRESH_ANSWER = Duration.ofSeconds(2);
+  public static final Duration FRESH_ANSWER = Duration.ofSeconds(2);
 
   /** Longer than every planned move. */
   private static final Duration DEAD = Duration.ofSeconds(10);

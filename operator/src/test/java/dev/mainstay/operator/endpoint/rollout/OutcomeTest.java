@@ -56,6 +56,20 @@ class OutcomeTest {
     assertThat(pause(seen)).hasSeconds(1);
   }
 
+  @Test
+  void lateProbeIsFollowedByNextLookSoon() {
+    // Given
+    Snapshot seen =
+        new SnapshotBuilder(Specs.with(""))
+            .node("cp-1", "192.0.2.1", false)
+            .sight(holder("cp-1", 0))
+            .answer("192.0.2.100", new AddressView("cp-1", true, NOW.minusSeconds(3), null))
+            .build();
+
+    // Then
+    assertThat(pause(seen)).hasSeconds(1);
+  }
+
   private static NodeSight holder(String node, int failures) {
     var vrrp = new NodeReport.Vrrp("192.0.2.100", "eth0", "MASTER", null, true);
     var report =
