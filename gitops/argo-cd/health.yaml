@@ -14,6 +14,11 @@ data:
     for _, condition in ipairs(obj.status.conditions) do
       conditions[condition.type] = condition
     end
+    -- A dead address comes before a pause or a roll-out. A new endpoint has no `failover` yet.
+    local available = conditions["Available"]
+    if obj.status.failover ~= nil and available ~= nil and available.status == "False" then
+      return { status = "Degraded", message = available.message }
+    end
     -- The first of these that is true decides.
     local rules = {
       { "Stalled", "True", "Degraded" },

@@ -42,6 +42,25 @@ class ArgoHealthIT {
     assertThat(Checks.argoHealth(script(), object.toString())).isEqualTo(health);
   }
 
+  @ParameterizedTest(name = "{0}, worked before: {1}: {2}")
+  @CsvSource({
+    "Paused, true, Degraded",
+    "Reconciling, true, Degraded",
+    "Reconciling, false, Progressing"
+  })
+  void deadAddressIsDegradedUnlessItIsNew(String condition, boolean worked, String health)
+      throws IOException {
+    // Given
+    String object =
+        """
+        {"metadata": {"generation": 1}, "status": {"observedGeneration": 1, %s "conditions": [
+          {"type": "Available", "status": "False"}, {"type": "%s", "status": "True"}]}}"""
+            .formatted(worked ? "\"failover\": {\"total\": 0}," : "", condition);
+
+    // Then
+    assertThat(Checks.argoHealth(script(), object)).isEqualTo(health);
+  }
+
   /** A corrupted member is in no other condition. */
   @Test
   void etcdWithAlarmIsDegraded() throws IOException {
