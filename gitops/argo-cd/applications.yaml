@@ -1,5 +1,5 @@
-# Three applications, one after the other: the CRDs, the operator, and the resources. Apply this file, or
-# let an application of yours contain it. The waves work only if Argo CD knows the health of an
+# Three applications, one after the other: the CRDs, the operator, and the resources. For this order, an
+# application of yours has to contain this file. The waves work only if Argo CD knows the health of an
 # Application: https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#argocd-app
 apiVersion: argoproj.io/v1alpha1
 kind: Application

@@ -1,4 +1,4 @@
-# The CRDs, the operator, and the resources, one after the other. Flux needs no health check: it reads the
+# The CRDs, the operator, and the resources, which wait for the CRDs. Flux needs no health check: it reads the
 # conditions Ready, Reconciling and Stalled.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository

@@ -211,7 +211,7 @@ groups:
     annotations:
       summary: The certificate of the API server on {{ "{{ $labels.node }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
       description: Once it has expired, every client refuses this API server. kubeadm certs renew all renews it, on one node after the other; then restart the API server there.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/operations.md#the-certificate-of-an-api-server-expires
   - alert: MainstayConfigurationNotApplied
     expr: max by (kind, name, reason) (mainstay_condition{type="ConfigurationApplied",status="False"}) == 1
     for: 30m
@@ -229,7 +229,7 @@ groups:
     annotations:
       summary: The replica {{ "{{ $labels.instance }}" }} has no session with any API server.
       description: It goes on observing, but cannot write what it sees. If it is one of several, look at the way from its node to port 6443; if all are, at the API servers.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/operations.md#a-replica-reaches-no-api-server
   - alert: MainstayResourceStalled
     expr: max by (kind, name, reason) (mainstay_condition{type="Stalled",status="True"}) == 1
     for: 15m
