@@ -14,6 +14,7 @@ import dev.mainstay.e2e.lab.Waiting;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -267,20 +268,21 @@ public final class Mainstay {
   }
 
   /**
-   * Waits until the resource reports more than {@code known} failovers, and an outage for the last
-   * one.
+   * Waits until the resource reports more than {@code known} failovers, and a replica on a third
+   * node has told of the last one. Its outage is null if that replica stood still.
    */
   public Failover awaitFailover(long known, Duration limit) {
     ControlPlaneEndpoint endpoint =
         awaitEndpoint(
-            "failover " + (known + 1) + " is on the resource with its outage",
+            "failover " + (known + 1) + " is on the resource, seen from a third node",
             limit,
-            e -> Failovers.total(e) > known && lastMeasured(e).isPresent());
-    return lastMeasured(endpoint).orElseThrow();
+            e -> Failovers.total(e) > known && lastWitnessed(e).isPresent());
+    return lastWitnessed(endpoint).orElseThrow();
   }
 
-  private static Optional<Failover> lastMeasured(ControlPlaneEndpoint endpoint) {
-    return Failovers.last(endpoint).filter(f -> f.outageMillis() != null);
+  private static Optional<Failover> lastWitnessed(ControlPlaneEndpoint endpoint) {
+    return Failovers.last(endpoint)
+        .filter(f -> !Arrays.asList(f.from(), f.to()).containsAll(f.observers()));
   }
 
   /** Waits until etcd can lose this many more members, and returns how long that took. */

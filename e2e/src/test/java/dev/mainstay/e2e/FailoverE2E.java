@@ -102,6 +102,9 @@ class FailoverE2E {
    * the fault by the time that an answer takes.
    */
   private static boolean isClose(OutageReport seen, Failover told) {
+    if (told.outageMillis() == null) {
+      return false;
+    }
     long longest = seen.longestOutageMillis();
     long allowed = Math.max(50, longest / 5);
     long more = longest - told.outageMillis();

@@ -87,7 +87,7 @@ public final class DemoMain {
         """
         new holder              %s (was %s, cause %s)
         outage, by the probe    %d ms (%s)
-        outage, on the resource %d ms (seen by %s)
+        outage, on the resource %s (seen by %s)
         etcd may still lose     0 members (was 1)
         worker-1 and kubectl    go on with the same kubeconfig; worker-1 renewed its Lease at %s
         """
@@ -97,7 +97,9 @@ public final class DemoMain {
                 reported.cause(),
                 seen.longestOutageMillis(),
                 seen.summary(),
-                reported.outageMillis(),
+                reported.outageMillis() == null
+                    ? reported.outage()
+                    : reported.outageMillis() + " ms",
                 String.join(", ", reported.observers() == null ? List.of() : reported.observers()),
                 renewed));
 

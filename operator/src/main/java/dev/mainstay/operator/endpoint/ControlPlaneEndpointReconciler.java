@@ -28,7 +28,6 @@ import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
 import dev.mainstay.operator.endpoint.gate.LastBackend;
 import dev.mainstay.operator.endpoint.gate.PortPolicy;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
-import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Component;
@@ -170,20 +169,10 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     EndpointPlan plan = seen.plan();
     Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
     UpdateControl<ControlPlaneEndpoint> told = reporter.report(seen, memory, outcome);
-    return StatusWriter.written(
-        told.rescheduleAfter(pause(seen, memory, outcome)), endpoint, context);
-  }
-
-  /** Time until the next reconcile. Call it after the report, which finds the withdrawals. */
-  private static Duration pause(Snapshot seen, Memory memory, Outcome outcome) {
-    Duration longest =
-        Remover.hasRightFinalizer(seen.endpoint())
-            ? outcome.pause(seen)
-            : StatusWriter.AFTER_CONFLICT;
-    var moves = seen.spec().routed() ? memory.withdrawals.moves() : seen.moves();
-    return FailoverHistory.settling(moves, seen.now())
-        .filter(settling -> settling.compareTo(longest) < 0)
-        .orElse(longest);
+    Duration pause =
+        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
+    long millis = Math.min(pause.toMillis(), told.getScheduleDelay().orElse(Long.MAX_VALUE));
+    return StatusWriter.written(told.rescheduleAfter(millis), endpoint, context);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.util.function.BooleanSupplier;
 
 /**
  * Removes garbage from the old part of the heap. The serial collector looks there only when the
@@ -22,33 +23,65 @@ final class Heap {
 
   private static final long SMALL = 1 << 20;
 
-  private Heap() {}
+  /** An address that never calms down must not make the heap grow to its limit. */
+  private static final int MOST_ROUNDS_LEFT_OUT = 10;
+
+  private final Runnable clear;
+  private final BooleanSupplier calm;
+
+  private int rounds;
+  private int leftOut;
+
+  /** Bytes that were left after the last collection. */
+  private long alive;
+
+  /** Bytes that were left after the last clearance. */
+  private long cleared;
 
   /**
-   * Runs until the thread is interrupted.
+   * Creates it.
    *
    * @param clear drops what can be made again, which takes up to a second of CPU time
+   * @param calm whether the probes may stand still for a moment (ADR 0051)
    */
-  static void watch(Runnable clear) {
+  Heap(Runnable clear, BooleanSupplier calm) {
+    this.clear = clear;
+    this.calm = calm;
+  }
+
+  /** Runs until the thread is interrupted. */
+  void watch() {
     try {
-      long pause = FIRST_PAUSE_MILLIS;
-      long alive = 0;
-      long cleared = 0;
-      for (int round = 1; true; round++) {
+      for (long pause = FIRST_PAUSE_MILLIS;
+          true;
+          pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
         Thread.sleep(pause);
-        pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
-        // One collection in a round at most, because the probes stand still meanwhile.
-        // If so much more is alive, a roll-out has probably filled the caches.
-        if (isWorthIt(alive, cleared) || round % ROUNDS_PER_CLEARANCE == FIRST_CLEARANCE) {
-          clear.run();
-          cleared = collect();
-          alive = cleared;
-        } else if (isWorthIt(used(), alive)) {
-          alive = collect();
+        if (mayCollect()) {
+          round();
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Asked once before each round. */
+  boolean mayCollect() {
+    boolean may = calm.getAsBoolean() || leftOut == MOST_ROUNDS_LEFT_OUT;
+    leftOut = may ? 0 : leftOut + 1;
+    return may;
+  }
+
+  /** One collection at most, because the probes stand still meanwhile. */
+  private void round() {
+    rounds++;
+    // If so much more is alive, a roll-out has probably filled the caches.
+    if (isWorthIt(alive, cleared) || rounds % ROUNDS_PER_CLEARANCE == FIRST_CLEARANCE) {
+      clear.run();
+      cleared = collect();
+      alive = cleared;
+    } else if (isWorthIt(used(), alive)) {
+      alive = collect();
     }
   }
 

@@ -132,7 +132,7 @@ public final class Main {
   void run() throws IOException, InterruptedException {
     boolean known = targets.load();
     watchTargets();
-    Thread.ofVirtual().name("heap").start(() -> Heap.watch(this::forgetClasses));
+    Thread.ofVirtual().name("heap").start(new Heap(this::forgetClasses, observer::calm)::watch);
     try (HttpPages pages = pages()) {
       if (known) {
         readiness.reached();

@@ -82,7 +82,7 @@ public record StatusView(
   public record Etcd(String name, Fact state, String summary, Fact tolerance) {}
 
   /** One move of an address. {@code share}: its outage, in per cent of the longest one. */
-  public record Move(String time, String address, String nodes, long millis, int share) {}
+  public record Move(String time, String address, String nodes, String outage, int share) {}
 
   /** {@code text}: the page for terminals. */
   public static StatusView of(
@@ -186,11 +186,13 @@ public record StatusView(
     return known.isEmpty() ? "Which nodes may be taken down is not known." : known;
   }
 
-  /** According to the node that reaches most API servers. */
+  /** According to the node that reaches most API servers. Only selected nodes are checked. */
   private static Fact apiServer(String name, List<EndpointReport> endpoints) {
     return endpoints.stream()
+        .filter(e -> e.nodes().stream().anyMatch(node -> node.name().equals(name)))
         .flatMap(e -> e.nodes().stream())
         .flatMap(node -> Stream.ofNullable(node.report()))
+        .filter(report -> report.backendsUp() > 0 || !report.backendsDown().isEmpty())
         .max(Comparator.comparingInt(NodeReport::backendsUp))
         .map(
             report ->
@@ -228,12 +230,16 @@ public record StatusView(
     return Stream.ofNullable(status.members()).flatMap(List::stream);
   }
 
+  private static long millis(Transition move) {
+    return Objects.requireNonNullElse(move.outageMillis(), 0);
+  }
+
   private static List<Move> moves(List<EndpointReport> endpoints) {
     List<Transition> moves = new ArrayList<>();
     endpoints.forEach(endpoint -> moves.addAll(endpoint.moves()));
     moves.sort(Comparator.comparing(Transition::at).reversed());
     List<Transition> shown = moves.subList(0, Math.min(MOVES, moves.size()));
-    long longest = shown.stream().mapToLong(Transition::outageMillis).max().orElse(0);
+    long longest = shown.stream().mapToLong(StatusView::millis).max().orElse(0);
     return shown.stream()
         .map(
             move ->
@@ -241,8 +247,8 @@ public record StatusView(
                     move.at().truncatedTo(ChronoUnit.SECONDS).toString(),
                     move.address(),
                     EndpointPage.nodes(move),
-                    move.outageMillis(),
-                    longest == 0 ? 0 : (int) (100 * move.outageMillis() / longest)))
+                    EndpointPage.outage(move),
+                    longest == 0 ? 0 : (int) (100 * millis(move) / longest)))
         .toList();
   }
 }

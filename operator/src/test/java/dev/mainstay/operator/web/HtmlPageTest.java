@@ -98,6 +98,14 @@ class HtmlPageTest {
   }
 
   @Test
+  void apiServerOfNodeThatOnlyRunsEtcdIsNotKnown() throws IOException {
+    assertThat(view("etcd-3").nodes())
+        .filteredOn(node -> node.name().equals("etcd-3"))
+        .extracting(Node::apiServer)
+        .containsExactly(Fact.UNKNOWN);
+  }
+
+  @Test
   void textFromElsewhereIsNoHtml() throws IOException {
     assertThat(HtmlPage.of(view("<script>alert(1)</script>")))
         .contains("&lt;script&gt;alert(1)")

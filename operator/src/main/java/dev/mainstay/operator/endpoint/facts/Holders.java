@@ -37,12 +37,6 @@ public record Holders(
     List<HolderViews> views,
     Set<String> replicas,
     Set<String> dead) {
-  /**
-   * The prober starts an attempt at least once a second. Two seconds without one mean that the
-   * prober is stuck.
-   */
-  public static final Duration FRESH_ANSWER = Duration.ofSeconds(2);
-
   /** Longer than every planned move. */
   private static final Duration DEAD = Duration.ofSeconds(10);
 
@@ -69,10 +63,7 @@ public record Holders(
     view.addresses()
         .forEach(
             (address, seen) -> {
-              Instant last = seen.lastAttempt();
-              if (addresses.contains(address)
-                  && last != null
-                  && Duration.between(last, now).compareTo(FRESH_ANSWER) <= 0) {
+              if (addresses.contains(address) && seen.lastAttempt() != null && !seen.stuck(now)) {
                 answers.put(address, seen);
               }
             });

@@ -230,11 +230,12 @@ public record Snapshot(
   }
 
   /**
-   * Whether an outage or the silence of a node has begun and will soon be long enough to count. No
-   * event tells when it is.
+   * Whether an outage or the silence of a node has begun and will soon be long enough to count, or
+   * a probe stands still. No event tells when that changes.
    */
   public boolean expectsChange() {
     return holders.answers().values().stream().anyMatch(answer -> answer.downSince() != null)
+        || view.addresses().values().stream().anyMatch(answer -> answer.stuck(now))
         || view.nodes().values().stream()
             .filter(sight -> nodes.containsKey(sight.node()) && sight.fresh(now).isPresent())
             .anyMatch(sight -> sight.failures() > 0);

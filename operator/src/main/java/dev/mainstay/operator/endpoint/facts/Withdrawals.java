@@ -47,17 +47,12 @@ public final class Withdrawals {
       for (String node : last) {
         if (!remaining.isEmpty() && !remaining.contains(node)) {
           String to = remaining.first();
-          next.add(new Transition(address, node, to, at(seen, node), 0, 0, to));
+          next.add(new Transition(address, node, to, at(seen, node), null, 0, to));
         }
       }
     }
     before = now;
     moves = List.copyOf(next);
-    return moves;
-  }
-
-  /** The last result of {@link #next}. */
-  public List<Transition> moves() {
     return moves;
   }
 

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -25,6 +27,9 @@ public final class EndpointObserver implements AutoCloseable {
    * send all of them.
    */
   static final int KEPT = 100;
+
+  /** One move often follows another: in a roll-out, or when the node comes back. */
+  private static final Duration CALM = Duration.ofMinutes(1);
 
   private final String self;
   private final ExecutorService threads;
@@ -95,6 +100,12 @@ public final class EndpointObserver implements AutoCloseable {
   public synchronized EndpointView view(String endpoint) {
     Watched seen = watched.get(endpoint);
     return seen == null ? EndpointView.NOTHING : seen.view();
+  }
+
+  /** Whether no address has moved or stopped answering recently. */
+  public synchronized boolean calm() {
+    Instant then = clock.instant().minus(CALM);
+    return watched.values().stream().noneMatch(seen -> seen.view().disturbedSince(then));
   }
 
   /** Names of all resources that are watched. */

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,14 @@ public record EndpointView(
           }
         });
     return servers;
+  }
+
+  /** Whether an address has moved since then, or an outage has begun or ended. */
+  public boolean disturbedSince(Instant then) {
+    return Stream.concat(
+            transitions.stream().map(Transition::end),
+            addresses.values().stream().flatMap(seen -> Stream.ofNullable(seen.downSince())))
+        .anyMatch(then::isBefore);
   }
 
   /** The holder of each virtual IP according to all sources that this replica can ask. */
@@ -73,5 +83,13 @@ public record EndpointView(
       @Nullable String holder,
       boolean answering,
       @Nullable Instant lastAttempt,
-      @Nullable Instant downSince) {}
+      @Nullable Instant downSince) {
+    /** The prober starts an attempt at least once a second. */
+    private static final Duration FRESH = Duration.ofSeconds(2);
+
+    /** Whether the prober has stood still since its last attempt. */
+    public boolean stuck(Instant now) {
+      return lastAttempt != null && lastAttempt.plus(FRESH).isBefore(now);
+    }
+  }
 }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the observations that several replicas made of the same move into one entry. Pure. */
@@ -33,7 +34,7 @@ public final class FailoverHistory {
   static final Duration GLANCE = Duration.ofMillis(250);
 
   static final int MAX = 20;
-  static final String NOT_MEASURED = "not measured";
+  public static final String NOT_MEASURED = "not measured";
 
   private FailoverHistory() {}
 
@@ -112,15 +113,14 @@ public final class FailoverHistory {
         && t.address().equals(before.address())
         && before.to().equals(t.from())
         && t.to().equals(before.from())
-        && Duration.between(before.at(), t.at()).plusMillis(t.outageMillis()).compareTo(GLANCE)
-            <= 0;
+        && Duration.between(before.at(), t.end()).compareTo(GLANCE) <= 0;
   }
 
   /** Moves that every replica has had time to report, each with all transitions that show it. */
   private static List<List<Transition>> moves(Collection<Transition> seen, Instant now) {
     List<List<Transition>> moves = new ArrayList<>();
     withoutGlances(seen).stream()
-        .filter(t -> t.at().plusMillis(t.outageMillis()).plus(SETTLE).isBefore(now))
+        .filter(t -> t.end().plus(SETTLE).isBefore(now))
         .sorted(Comparator.comparing(Transition::at))
         .forEach(
             t -> {
@@ -139,7 +139,7 @@ public final class FailoverHistory {
   /** Time until {@link #merge} takes the next move that is too new for it now; empty if none is. */
   public static Optional<Duration> settling(Collection<Transition> seen, Instant now) {
     return seen.stream()
-        .map(t -> Duration.between(now, t.at().plusMillis(t.outageMillis()).plus(SETTLE)))
+        .map(t -> Duration.between(now, t.end().plus(SETTLE)))
         .filter(left -> !left.isNegative())
         .min(Comparator.naturalOrder())
         .map(left -> left.plusMillis(1));
@@ -215,7 +215,8 @@ public final class FailoverHistory {
       List<Transition> move, @Nullable String from, String to) {
     return move.stream()
         .filter(t -> !t.observer().equals(from) && !t.observer().equals(to))
-        .map(t -> (int) Math.min(t.outageMillis(), 86_400_000))
+        .flatMap(t -> Stream.ofNullable(t.outageMillis()))
+        .map(millis -> Math.min(millis, 86_400_000))
         .max(Comparator.naturalOrder())
         .orElse(null);
   }

@@ -20,14 +20,23 @@ public final class OutageTracker {
    */
   private static final Duration LONGEST_GAP = Duration.ofMillis(80);
 
+  /** An outage of this length has to be noticed. */
+  private static final Duration NOTICEABLE = Duration.ofMillis(100);
+
   /**
    * One probe of a virtual IP.
    *
    * @param startedNanos monotonic time of its start; only differences are meaningful
    * @param startedAt wall-clock time of its start
    * @param holder node that answered; null when nothing answered in time
+   * @param late whether it started later than planned, because the process stood still
    */
-  public record Attempt(long startedNanos, Instant startedAt, @Nullable String holder) {
+  public record Attempt(
+      long startedNanos, Instant startedAt, @Nullable String holder, boolean late) {
+    Attempt asLate() {
+      return new Attempt(startedNanos, startedAt, holder, true);
+    }
+
     public boolean good() {
       return holder != null;
     }
@@ -51,8 +60,8 @@ public final class OutageTracker {
    * holder.
    */
   public Optional<Transition> accept(Attempt attempt) {
-    long gap = Math.min(attempt.startedNanos() - previousNanos, LONGEST_GAP.toNanos());
-    long middle = attempt.startedNanos() - gap / 2;
+    long gap = attempt.startedNanos() - previousNanos;
+    long middle = attempt.startedNanos() - Math.min(gap, LONGEST_GAP.toNanos()) / 2;
     previousNanos = attempt.startedNanos();
     if (firstFailed == null) {
       outageBeganNanos = middle;
@@ -66,21 +75,24 @@ public final class OutageTracker {
       }
       return Optional.empty();
     }
-    Optional<Transition> transition = transition(now, attempt, middle - outageBeganNanos);
+    // A whole outage may have passed while the process stood still.
+    boolean missed = firstFailed == null && attempt.late() && gap > NOTICEABLE.toNanos();
+    int millis =
+        Math.clamp(Duration.ofNanos(middle - outageBeganNanos).toMillis(), 0, Integer.MAX_VALUE);
+    Optional<Transition> transition = transition(now, attempt, missed ? null : millis);
     holder = now;
     firstFailed = null;
     failed = 0;
     return transition;
   }
 
-  private Optional<Transition> transition(String now, Attempt attempt, long outageNanos) {
+  private Optional<Transition> transition(String now, Attempt attempt, @Nullable Integer outage) {
     String before = holder;
     Attempt first = firstFailed;
     if (before == null || (first == null && before.equals(now))) {
       return Optional.empty();
     }
     Instant at = first == null ? attempt.startedAt() : first.startedAt();
-    long outage = Duration.ofNanos(outageNanos).toMillis();
     return Optional.of(new Transition(address, before, now, at, outage, failed, observer));
   }
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param to holder after; equal to {@code from} if the same node answers again
  * @param at start of the first failed attempt; if none failed, start of the first attempt that the
  *     new holder answered
- * @param outageMillis time without an answer, see {@link OutageTracker}; 0 if no attempt failed
+ * @param outageMillis time without an answer, see {@link OutageTracker}; 0 if no attempt failed;
+ *     null if it was not measured
  * @param failedAttempts attempts that failed in between
  * @param observer node of the replica
  */
@@ -19,6 +20,11 @@ public record Transition(
     @Nullable String from,
     String to,
     Instant at,
-    long outageMillis,
+    @Nullable Integer outageMillis,
     int failedAttempts,
-    String observer) {}
+    String observer) {
+  /** When the address answered again. */
+  public Instant end() {
+    return outageMillis == null ? at : at.plusMillis(outageMillis);
+  }
+}

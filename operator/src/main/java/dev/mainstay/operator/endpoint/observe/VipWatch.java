@@ -42,6 +42,9 @@ final class VipWatch {
   /** Time without a failed attempt or a new holder after which the watch is at rest again. */
   static final Duration STEADY = Duration.ofSeconds(2);
 
+  /** An attempt that starts so long after its time shows that the process stood still. */
+  private static final Duration LATE = Duration.ofMillis(20);
+
   /** An outage that lasts longer is told before it ends. */
   private static final Duration BRIEF = Duration.ofSeconds(1);
 
@@ -68,13 +71,14 @@ final class VipWatch {
    */
   record Answer(long startedNanos, Optional<String> holder) {}
 
-  private record Question(long askedNanos, Instant askedAt, Future<Answer> answer) {
+  private record Question(long dueNanos, long askedNanos, Instant askedAt, Future<Answer> answer) {
     Attempt attempt() {
       Answer got = answer.resultNow();
       return new Attempt(
           got.startedNanos(),
           askedAt.plusNanos(got.startedNanos() - askedNanos),
-          got.holder().orElse(null));
+          got.holder().orElse(null),
+          isLate(got.startedNanos(), dueNanos));
     }
   }
 
@@ -142,33 +146,39 @@ final class VipWatch {
    * @param at the same moment as wall-clock time
    */
   void ask(long now, Instant at) {
+    long due = next;
     next = now + CLOSELY.toNanos();
     takeAnswers(now);
     Optional<String> holder = tracker.holder();
     if (holder.isPresent() && atRest(now)) {
       Viewpoint from = viewpoint.get();
       if (from.self().equals(holder.get())) {
-        askOwnNode(now, at);
+        askOwnNode(due, now, at);
         return;
       }
       Duration pause = from.counts(holder.get()) ? AT_REST : AT_REST_WITHOUT_NEED;
       next = now + pause.toNanos();
-      if (now - asked < QUESTION_AT_REST.toNanos()) {
-        accept(new Attempt(now, at, line.touch(pause) ? holder.get() : null), now);
+      // The address may have moved while the process stood still.
+      if (now - asked < QUESTION_AT_REST.toNanos() && !isLate(now, due)) {
+        accept(new Attempt(now, at, line.touch(pause) ? holder.get() : null, false), now);
         return;
       }
     }
     asked = now;
-    questions.add(new Question(now, at, line.ask()));
+    questions.add(new Question(due, now, at, line.ask()));
   }
 
   /** On the holder itself, the kernel would answer each touch even without a network. */
-  private void askOwnNode(long now, Instant at) {
-    questions.add(new Question(now, at, CompletableFuture.completedFuture(line.askAndWait())));
+  private void askOwnNode(long due, long now, Instant at) {
+    questions.add(new Question(due, now, at, CompletableFuture.completedFuture(line.askAndWait())));
     takeAnswers(now);
     if (atRest(now)) {
       next = now + Beat.REPLICA.after(at).toNanos();
     }
+  }
+
+  private static boolean isLate(long started, long due) {
+    return started - due > LATE.toNanos();
   }
 
   private boolean atRest(long now) {
@@ -201,7 +211,8 @@ final class VipWatch {
       var _ = tracker.accept(before);
     }
     boolean firstAnswer = attempt.good() && tracker.holder().isEmpty();
-    Optional<Transition> transition = tracker.accept(attempt);
+    boolean followsLate = before != null && before.late();
+    Optional<Transition> transition = tracker.accept(followsLate ? attempt.asLate() : attempt);
     if (!attempt.good() || transition.isPresent()) {
       closelyUntil = now + STEADY.toNanos();
     }

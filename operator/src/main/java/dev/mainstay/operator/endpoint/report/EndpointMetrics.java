@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.Transition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -50,7 +51,7 @@ public final class EndpointMetrics {
         gauge(
             registry,
             "mainstay.endpoint.last.outage.seconds",
-            "Length of the last outage this replica saw; not a number before the first.");
+            "Length of the last outage this replica saw; not a number if it measured none.");
     this.holders =
         gauge(
             registry,
@@ -145,7 +146,8 @@ public final class EndpointMetrics {
     return view.transitions().reversed().stream()
         .filter(t -> t.address().equals(address))
         .findFirst()
-        .map(t -> t.outageMillis() / 1000.0);
+        .map(Transition::outageMillis)
+        .map(millis -> millis / 1000.0);
   }
 
   private static MultiGauge.Row<?> row(Tags tags, Optional<? extends Number> value) {

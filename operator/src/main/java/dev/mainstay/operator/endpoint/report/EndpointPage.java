@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeReport.Vrrp;
 import dev.mainstay.operator.endpoint.observe.Transition;
@@ -167,9 +168,14 @@ public final class EndpointPage {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("LAST MOVES", "VIRTUAL IP", "HOLDER", "OUTAGE"));
     for (Transition move : moves.subList(0, Math.min(MOVES, moves.size()))) {
-      rows.add(List.of(time(move.at()), move.address(), nodes(move), move.outageMillis() + " ms"));
+      rows.add(List.of(time(move.at()), move.address(), nodes(move), outage(move)));
     }
     return TextTable.of(rows);
+  }
+
+  /** How long the address did not answer. */
+  public static String outage(Transition move) {
+    return move.outageMillis() == null ? FailoverHistory.NOT_MEASURED : move.outageMillis() + " ms";
   }
 
   /** Between which nodes the address moved. */

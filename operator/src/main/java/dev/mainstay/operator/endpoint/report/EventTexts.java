@@ -104,7 +104,7 @@ final class EventTexts {
   private static Item item(Failover f) {
     String outage =
         f.outageMillis() == null
-            ? "not measured, no replica stood apart from both nodes"
+            ? "not measured, no replica on a third node was watching"
             : f.outageMillis() + " ms";
     return new Item(
         f.kind() == Kind.Switchover,

@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Memory.Span;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
+import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
@@ -34,7 +35,15 @@ public final class Reporter {
     this.clock = clock;
   }
 
+  /** If a move is too new to be reported, the result says when to look again. */
   public UpdateControl<ControlPlaneEndpoint> report(Snapshot seen, Memory memory, Outcome outcome) {
+    List<Transition> moves = seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves();
+    UpdateControl<ControlPlaneEndpoint> update = update(seen, memory, outcome, moves);
+    return FailoverHistory.settling(moves, seen.now()).map(update::rescheduleAfter).orElse(update);
+  }
+
+  private UpdateControl<ControlPlaneEndpoint> update(
+      Snapshot seen, Memory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = seen.status();
     boolean doubt =
         seen.holders().doubt().isPresent()
@@ -47,7 +56,7 @@ public final class Reporter {
             new Doubts(
                 memory.spans.time(Span.HOLDER_IN_DOUBT, doubt),
                 memory.spans.time(Span.ONE_SIDED, !seen.holders().oneSided().isEmpty())),
-            failovers(seen, memory, outcome));
+            failovers(seen, memory, outcome, moves));
     if (after.equals(before)) {
       return UpdateControl.noUpdate();
     }
@@ -89,7 +98,8 @@ public final class Reporter {
    * The failover history. Null before the first complete roll-out, because addresses may move while
    * the daemons start.
    */
-  private static @Nullable FailoverStatus failovers(Snapshot seen, Memory memory, Outcome outcome) {
+  private static @Nullable FailoverStatus failovers(
+      Snapshot seen, Memory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = seen.status();
     FailoverStatus known = before == null ? null : before.failover();
     if (known == null) {
@@ -98,10 +108,7 @@ public final class Reporter {
           : null;
     }
     return FailoverHistory.merge(
-        known,
-        seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves(),
-        seen.now(),
-        move -> MoveCause.of(move, seen, outcome, memory));
+        known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory));
   }
 
   private static List<Condition> conditions(@Nullable ControlPlaneEndpointStatus status) {

@@ -2,9 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.EndpointReason;
 import java.time.Duration;
@@ -39,15 +37,7 @@ public record Outcome(
     boolean doubt =
         seen.holders().doubt().isPresent()
             || !seen.holders().oneSided().isEmpty()
-            || probeIsLate(seen)
             || seen.expectsChange();
     return doubt && pause.compareTo(WHILE_IN_DOUBT) > 0 ? WHILE_IN_DOUBT : pause;
-  }
-
-  /** The probe of an address stood still. No event tells that it goes on. */
-  private static boolean probeIsLate(Snapshot seen) {
-    return seen.view().addresses().values().stream()
-        .map(AddressView::lastAttempt)
-        .anyMatch(last -> last != null && last.plus(Holders.FRESH_ANSWER).isBefore(seen.now()));
   }
 }

@@ -16,7 +16,8 @@ class FailoverHistoryTest {
   private static final Instant T0 = Instant.parse("2026-11-21T10:00:00Z");
   private static final Instant LATER = T0.plusSeconds(30);
 
-  private static Transition move(String from, String to, long at, long outage, String observer) {
+  private static Transition move(
+      String from, String to, long at, @Nullable Integer outage, String observer) {
     return new Transition("192.0.2.100", from, to, T0.plusMillis(at), outage, 1, observer);
   }
 
@@ -37,6 +38,16 @@ class FailoverHistoryTest {
     assertThat(status.last().outageMillis()).isEqualTo(350);
     assertThat(status.last().outage()).isEqualTo("350ms");
     assertThat(status.last().observers()).containsExactly("b", "c");
+  }
+
+  @Test
+  void outageIsUnknownIfIndependentReplicaMissedIt() {
+    // When
+    FailoverStatus status =
+        merge(null, LATER, move("a", "b", 0, 20, "b"), move("a", "b", 9, null, "c"));
+
+    // Then
+    assertThat(status.last().outage()).isEqualTo("not measured");
   }
 
   @Test

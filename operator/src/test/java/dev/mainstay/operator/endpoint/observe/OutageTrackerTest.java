@@ -25,7 +25,7 @@ class OutageTrackerTest {
       }
       String holder = attempts.charAt(i) == '.' ? null : attempts.substring(i, i + 1);
       tracker
-          .accept(new Attempt(i * 25_000_000L, START.plusMillis(i * 25L), holder))
+          .accept(new Attempt(i * 25_000_000L, START.plusMillis(i * 25L), holder, false))
           .ifPresent(seen::add);
     }
     return seen;
@@ -43,7 +43,7 @@ class OutageTrackerTest {
     "a___________________..b, a, b, 500, 77, 2"
   })
   void outageBeginsAndEndsHalfwayBetweenTwoAttempts(
-      String attempts, String from, String to, long at, long outage, int failed) {
+      String attempts, String from, String to, long at, int outage, int failed) {
     assertThat(fold(attempts))
         .containsExactly(
             new Transition("192.0.2.100", from, to, START.plusMillis(at), outage, failed, "c"));

@@ -72,6 +72,12 @@ final class SimulatedVip implements VipWatch.Line {
     holders.put(now, Optional.empty());
   }
 
+  /** The time passes, but the process does not run. */
+  void standStill(Duration time) {
+    now += time.toNanos();
+    waiting.removeIf(this::answers);
+  }
+
   void pass(Duration time) {
     long end = now + time.toNanos();
     while (now < end) {

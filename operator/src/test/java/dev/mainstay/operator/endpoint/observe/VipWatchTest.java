@@ -31,7 +31,7 @@ class VipWatchTest {
     // Before the first answer there is no outage, and on a busy machine it takes a while.
     vip.pass(Duration.ofMillis(300).plus(upTo(10_000)));
     // An outage that is over before a new connection starts cannot be noticed.
-    long outage = vip.late.toMillis() + (long) (100 * Math.pow(100, random.nextDouble()));
+    int outage = (int) (vip.late.toMillis() + 100 * Math.pow(100, random.nextDouble()));
 
     // When
     vip.nobody();
@@ -78,6 +78,42 @@ class VipWatchTest {
     // Then
     assertThat(before).isZero();
     assertThat(vip.news).isOne();
+  }
+
+  @RepeatedTest(200)
+  void outageDuringPauseOfProcessIsNeverReportedAsNone() {
+    // Given
+    vip.pass(MINUTE.plus(upTo(1000)));
+
+    // When
+    vip.nobody();
+    vip.pass(upTo(40));
+    vip.standStill(Duration.ofMillis(101).plus(upTo(500)));
+    vip.pass(upTo(40));
+    vip.holder("b");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen)
+        .as("seed %d", seed)
+        .hasSize(1)
+        .extracting(Transition::outageMillis)
+        .doesNotContain(0);
+  }
+
+  @Test
+  void moveWhileProcessStandsStillIsNotMeasured() {
+    // Given
+    vip.pass(MINUTE.plusMillis(300));
+
+    // When
+    vip.nobody();
+    vip.standStill(Duration.ofMillis(140));
+    vip.holder("b");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).singleElement().extracting(Transition::outageMillis).isNull();
   }
 
   /** A connection that is being opened breaks when the address moves. */

@@ -60,7 +60,7 @@ class AnnouncementTest {
     // Then
     assertThat(moves)
         .containsExactly(
-            new Transition(ADDRESS, "cp-2", "cp-1", SnapshotBuilder.NOW, 0, 0, "cp-1"));
+            new Transition(ADDRESS, "cp-2", "cp-1", SnapshotBuilder.NOW, null, 0, "cp-1"));
     assertThat(withdrawals.next(snapshot("MASTER FAULT MASTER"))).isEqualTo(moves);
   }
 
@@ -83,7 +83,7 @@ class AnnouncementTest {
   }
 
   /** {@code states}: of the address on cp-1, cp-2 and so on. */
-  private static Snapshot snapshot(String states) {
+  static Snapshot snapshot(String states) {
     var builder =
         new SnapshotBuilder(
             Specs.of(

@@ -69,6 +69,23 @@ class ReporterTest {
     assertThat(last.cause()).isEqualTo(cause);
   }
 
+  @Test
+  void withdrawalIsLookedAtAgainWhenItCanBeReported() {
+    // Given
+    var reporter = new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC));
+    var memory = new Memory("uid", () -> 0);
+    Snapshot both = AnnouncementTest.snapshot("MASTER MASTER");
+    Snapshot one = AnnouncementTest.snapshot("MASTER FAULT");
+
+    // When
+    var before = reporter.report(both, memory, outcome(both, new Step.Done()));
+    var after = reporter.report(one, memory, outcome(one, new Step.Done()));
+
+    // Then
+    assertThat(before.getScheduleDelay()).isEmpty();
+    assertThat(after.getScheduleDelay()).contains(3001L);
+  }
+
   /** Moves before this moment belong to the installation and are not counted. */
   @Test
   void failoversCountFromEndOfFirstRollOut() {
