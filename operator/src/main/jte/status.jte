@@ -80,7 +80,7 @@
 @else
 <ol>
 @for(var move : view.moves())
-<li><time>${move.time()}</time> ${move.address()}: ${move.nodes()}, outage ${move.outage()}
+<li><time>${move.time()}</time> ${move.address()}: ${move.nodes()}, ${move.outage()}
 <div class="bar" style="width: ${move.share()}%"></div></li>
 @endfor
 </ol>

@@ -247,7 +247,9 @@ public record StatusView(
                     move.at().truncatedTo(ChronoUnit.SECONDS).toString(),
                     move.address(),
                     EndpointPage.nodes(move),
-                    EndpointPage.outage(move),
+                    move.outageMillis() == null
+                        ? "outage not measured"
+                        : move.outageMillis() + " ms without an answer",
                     longest == 0 ? 0 : (int) (100 * millis(move) / longest)))
         .toList();
   }

@@ -50,6 +50,9 @@ public final class OutageTracker {
   private long previousNanos;
   private long outageBeganNanos;
 
+  /** How long the process stood still around the start of the outage. */
+  private long blindAtStartNanos;
+
   public OutageTracker(String address, String observer) {
     this.address = address;
     this.observer = observer;
@@ -63,8 +66,10 @@ public final class OutageTracker {
     long gap = attempt.startedNanos() - previousNanos;
     long middle = attempt.startedNanos() - Math.min(gap, LONGEST_GAP.toNanos()) / 2;
     previousNanos = attempt.startedNanos();
+    long blind = attempt.late() && gap > NOTICEABLE.toNanos() ? gap : 0;
     if (firstFailed == null) {
       outageBeganNanos = middle;
+      blindAtStartNanos = blind;
     }
     String now = attempt.holder();
     if (now == null) {
@@ -75,15 +80,19 @@ public final class OutageTracker {
       }
       return Optional.empty();
     }
-    // A whole outage may have passed while the process stood still.
-    boolean missed = firstFailed == null && attempt.late() && gap > NOTICEABLE.toNanos();
-    int millis =
-        Math.clamp(Duration.ofNanos(middle - outageBeganNanos).toMillis(), 0, Integer.MAX_VALUE);
-    Optional<Transition> transition = transition(now, attempt, missed ? null : millis);
+    Integer outage = measured(middle - outageBeganNanos, blindAtStartNanos + blind);
+    Optional<Transition> transition = transition(now, attempt, outage);
     holder = now;
     firstFailed = null;
     failed = 0;
     return transition;
+  }
+
+  /** In milliseconds; null if it could be wrong by more than a fifth. */
+  private static @Nullable Integer measured(long outageNanos, long blindNanos) {
+    return blindNanos > outageNanos / 5
+        ? null
+        : Math.clamp(Duration.ofNanos(outageNanos).toMillis(), 0, Integer.MAX_VALUE);
   }
 
   private Optional<Transition> transition(String now, Attempt attempt, @Nullable Integer outage) {

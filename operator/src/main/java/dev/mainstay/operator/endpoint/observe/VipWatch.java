@@ -43,7 +43,7 @@ final class VipWatch {
   static final Duration STEADY = Duration.ofSeconds(2);
 
   /** An attempt that starts so long after its time shows that the process stood still. */
-  private static final Duration LATE = Duration.ofMillis(20);
+  private static final Duration LATE = Duration.ofMillis(10);
 
   /** An outage that lasts longer is told before it ends. */
   private static final Duration BRIEF = Duration.ofSeconds(1);

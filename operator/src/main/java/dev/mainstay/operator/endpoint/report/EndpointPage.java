@@ -173,8 +173,7 @@ public final class EndpointPage {
     return TextTable.of(rows);
   }
 
-  /** How long the address did not answer. */
-  public static String outage(Transition move) {
+  private static String outage(Transition move) {
     return move.outageMillis() == null ? FailoverHistory.NOT_MEASURED : move.outageMillis() + " ms";
   }
 

@@ -14,18 +14,24 @@ class OutageTrackerTest {
 
   /**
    * Each character is one attempt, 25 ms after the one before: the letter of the node that
-   * answered, or '.' for no answer. With '_', there is no attempt.
+   * answered, or '.' for no answer. With '_', there is no attempt. With 'z' there is none either,
+   * because the process stands still.
    */
   private static List<Transition> fold(String attempts) {
     var tracker = new OutageTracker("192.0.2.100", "c");
     List<Transition> seen = new ArrayList<>();
     for (int i = 0; i < attempts.length(); i++) {
-      if (attempts.charAt(i) == '_') {
+      if (attempts.charAt(i) == '_' || attempts.charAt(i) == 'z') {
         continue;
       }
       String holder = attempts.charAt(i) == '.' ? null : attempts.substring(i, i + 1);
       tracker
-          .accept(new Attempt(i * 25_000_000L, START.plusMillis(i * 25L), holder, false))
+          .accept(
+              new Attempt(
+                  i * 25_000_000L,
+                  START.plusMillis(i * 25L),
+                  holder,
+                  attempts.startsWith("z", i - 1)))
           .ifPresent(seen::add);
     }
     return seen;
@@ -47,6 +53,23 @@ class OutageTrackerTest {
     assertThat(fold(attempts))
         .containsExactly(
             new Transition("192.0.2.100", from, to, START.plusMillis(at), outage, failed, "c"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "azzzzb,",
+    "azzzz...b,",
+    "a...zzzzb,",
+    "azzb, 0",
+    "azzzza...b, 75",
+    "a..zzzz..b, 200",
+    "azzzz..............................b, 777"
+  })
+  void outageIsNotMeasuredIfPauseHidesMuchOfItsStartOrEnd(String attempts, Integer outage) {
+    assertThat(fold(attempts))
+        .singleElement()
+        .extracting(Transition::outageMillis)
+        .isEqualTo(outage);
   }
 
   @ParameterizedTest
