@@ -11,7 +11,8 @@ operator:
   logLevel: INFO
   resources:
     requests:
-      cpu: 50m
+      # Far more than it uses. On a busy node its probes would otherwise wait for the CPU (ADR 0051).
+      cpu: 200m
       memory: 128Mi
     limits:
       memory: 256Mi
