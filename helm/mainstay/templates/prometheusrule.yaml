@@ -37,7 +37,7 @@ groups:
     annotations:
       summary: One more failure stops etcd {{ "{{ $labels.topology }}" }}.
       description: Quorum stands, but no further member may fail. Take no node down; bring back the member that kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} names.
-      runbook_url: {{ $docs }}/etcd.md#states
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdtoleranceexhausted
   # A replica that is cut off says Unknown, and one alone may miss a member: all have to say it.
   - alert: MainstayEtcdAtRisk
     expr: min by (topology) (mainstay_etcd_state{state="AtRisk"}) == 1 and max by (topology) (mainstay_etcd_fault_tolerance{kind="now"}) > 0
@@ -46,7 +46,7 @@ groups:
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} is at risk, although a further member may fail.
       description: The loss of one zone would stop it, fewer failures are survived than you expect, a member reports corrupted data, or certificates are about to expire. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says which.
-      runbook_url: {{ $docs }}/etcd.md#states
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdatrisk
   - alert: MainstayEtcdReadOnly
     expr: max by (topology) (mainstay_etcd_state{state="ReadOnly"}) == 1
     for: 15s
@@ -54,7 +54,7 @@ groups:
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} refuses every write, because its database is full.
       description: The API server can only read. Compact etcd, defragment each member, then disarm the alarm NOSPACE. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the members.
-      runbook_url: {{ $docs }}/etcd.md#states
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdreadonly
   - alert: MainstayEtcdQuorumLost
     expr: max by (topology) (mainstay_etcd_quorum_available) == 0
     for: 15s
@@ -62,7 +62,7 @@ groups:
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} has lost its quorum.
       description: The API server cannot write, and kubectl may not answer. On a control-plane node, curl -s 127.0.0.1:{{ $port }} tells the members that are out and the steps of the recovery.
-      runbook_url: {{ $docs }}/etcd.md#when-quorum-is-lost
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdquorumlost
   - alert: MainstayEtcdQuorumUnknown
     expr: min by (topology) (mainstay_etcd_state{state="Unknown"}) == 1
     for: 2m
@@ -70,7 +70,7 @@ groups:
     annotations:
       summary: No replica can tell whether etcd {{ "{{ $labels.topology }}" }} has a quorum.
       description: The credentials are missing or refused, or no member is reachable from any replica. Nothing follows about etcd itself; the condition QuorumAvailable has the reason.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdquorumunknown
   - alert: MainstayEtcdSplitBrain
     expr: max by (topology) (mainstay_etcd_state{state="SplitBrain"}) == 1
     for: 15s
@@ -78,7 +78,7 @@ groups:
     annotations:
       summary: Members of different clusters answer as etcd {{ "{{ $labels.topology }}" }}.
       description: Stop the clients that write, and find the member that was started with new or old data.
-      runbook_url: {{ $docs }}/etcd.md#states
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdsplitbrain
   - alert: MainstayEtcdObservationStale
     expr: mainstay_etcd_observation_age_seconds > 180
     for: 1m
@@ -86,7 +86,7 @@ groups:
     annotations:
       summary: A replica has not observed etcd {{ "{{ $labels.topology }}" }} for {{ "{{ $value | humanizeDuration }}" }}.
       description: Its prober stands still, so its report says Unknown. Look at the log of the operator's pod {{ "{{ $labels.instance }}" }}.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdobservationstale
   - alert: MainstayEtcdCertificateExpiring
     expr: min by (topology, member, node) (mainstay_etcd_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
     for: 10m
@@ -94,7 +94,7 @@ groups:
     annotations:
       summary: The certificate of etcd member {{ "{{ $labels.member }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
       description: Once it has expired, API servers and the other members refuse the member. Renew it (kubeadm certs renew all where kubeadm made it) and restart the member, one at a time.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdcertificateexpiring
   - alert: MainstayEtcdCertificateEnding
     expr: min by (topology, member, node) (mainstay_etcd_certificate_expiry_timestamp_seconds) - time() < 86400
     for: 10m
@@ -102,7 +102,7 @@ groups:
     annotations:
       summary: The certificate of etcd member {{ "{{ $labels.member }}" }} expires within a day, or has expired.
       description: kubeadm makes those of all members on the same day, so the quorum may end with it. Renew it (kubeadm certs renew all where kubeadm made it) and restart the member, one at a time.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdcertificateending
   - alert: MainstayEtcdCorrupt
     expr: max by (kind, name, reason) (mainstay_condition{type="AlarmsClear",status="False",reason="Corrupt"}) == 1
     for: 1m
@@ -110,7 +110,7 @@ groups:
     annotations:
       summary: A member of etcd {{ "{{ $labels.name }}" }} has corrupted data.
       description: Nobody knows which member is right. Take no node down, save a snapshot of each member, and replace the member that kubectl describe etcdtopo {{ "{{ $labels.name }}" }} names.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdcorrupt
   - alert: MainstayEtcdQuotaHigh
     expr: max by (kind, name, reason) (mainstay_condition{type="StorageHealthy",status="False",reason=~"QuotaHigh|QuotaCritical"}) == 1
     for: 10m
@@ -118,7 +118,7 @@ groups:
     annotations:
       summary: The database of etcd {{ "{{ $labels.name }}" }} is nearly full.
       description: When it is full, etcd refuses every write. Compact and defragment it, look for what writes so much, or raise the quota.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdquotahigh
   - alert: MainstayEtcdMembershipWrong
     expr: max by (kind, name, reason) (mainstay_condition{type="MembershipConsistent",status="False"}) == 1
     for: 30m
@@ -126,7 +126,7 @@ groups:
     annotations:
       summary: The member list of etcd {{ "{{ $labels.name }}" }} is not as it should be ({{ "{{ $labels.reason }}" }}).
       description: A member without a node, a node without a member, or an even number of voters costs tolerance. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} says which.
-      runbook_url: {{ $docs }}/etcd.md#conditions-and-their-reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdmembershipwrong
   - alert: MainstayEtcdSlow
     expr: max by (kind, name, reason) (mainstay_condition{type="PerformanceHealthy",status="False",reason!="MetricsUnavailable"}) == 1
     for: 15m
@@ -134,7 +134,7 @@ groups:
     annotations:
       summary: etcd {{ "{{ $labels.name }}" }} is slow ({{ "{{ $labels.reason }}" }}).
       description: A slow disk or network makes members lose the leader, and the API server time out. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} names the member.
-      runbook_url: {{ $docs }}/etcd.md#how-fast-disk-and-network-are
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdslow
 - name: mainstay-endpoint
   rules:
   - alert: MainstayVirtualIPNotAnswering
@@ -144,7 +144,7 @@ groups:
     annotations:
       summary: Virtual IP {{ "{{ $labels.address }}" }} answers no replica.
       description: Clients of the API server get no answer either. The conditions HolderUnique and BackendsHealthy of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} say on which side to look.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipnotanswering
   # Only the way from this one node is broken.
   - alert: MainstayVirtualIPNotAnsweringSomewhere
     expr: mainstay_endpoint_answering == 0 and on (endpoint, address) max by (endpoint, address) (mainstay_endpoint_answering) == 1
@@ -153,7 +153,7 @@ groups:
     annotations:
       summary: Virtual IP {{ "{{ $labels.address }}" }} does not answer the replica {{ "{{ $labels.instance }}" }}, but others.
       description: A switch that missed the gratuitous ARP, or a firewall between that node and the holder.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipnotansweringsomewhere
   - alert: MainstayVirtualIPWithoutHolder
     expr: max by (endpoint, address) (mainstay_endpoint_holders) == 0
     for: 30s
@@ -161,7 +161,7 @@ groups:
     annotations:
       summary: No node that reports has the virtual IP {{ "{{ $labels.address }}" }}.
       description: kubectl get cpep {{ "{{ $labels.endpoint }}" }} -o yaml, status.nodes. All Fault means that no HAProxy answers; all Stopped, no keepalived.
-      runbook_url: {{ $docs }}/operations.md#reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipwithoutholder
   - alert: MainstayVirtualIPWithSeveralHolders
     expr: max by (endpoint, address) (mainstay_endpoint_holders) > 1
     for: 30s
@@ -169,7 +169,7 @@ groups:
     annotations:
       summary: Several nodes have the virtual IP {{ "{{ $labels.address }}" }}.
       description: They cannot hear each other, so connections go to one or the other. Check IP protocol 112 between the nodes of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}, in both directions.
-      runbook_url: {{ $docs }}/operations.md#reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipwithseveralholders
   # A roll-out moves an address twice at most.
   - alert: MainstayVirtualIPMovesOften
     expr: max by (endpoint, address) (increase(mainstay_endpoint_moves_total[15m])) > 3
@@ -178,7 +178,7 @@ groups:
     annotations:
       summary: Virtual IP {{ "{{ $labels.address }}" }} moves again and again.
       description: Every move resets the connections of all clients. status.failover of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} has the cause of each. A node without CPU to spare is the usual one.
-      runbook_url: {{ $docs }}/operations.md#what-a-node-has-to-spare
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipmovesoften
   - alert: MainstayLastAPIServer
     expr: max by (endpoint) (mainstay_endpoint_api_servers_up) == 1 and max by (endpoint) (mainstay_endpoint_api_servers_down) > 0
     for: 1m
@@ -186,7 +186,7 @@ groups:
     annotations:
       summary: Only one API server is left behind ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}.
       description: If it fails as well, clients get no answer. The condition BackendsHealthy names those that are down, and where to look.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/alerts.md#mainstaylastapiserver
   - alert: MainstayEndpointNotFaultTolerant
     expr: max by (kind, name, reason) (mainstay_condition{kind="ControlPlaneEndpoint",type="FaultTolerant",status="False",reason="NoNodeToSpare"}) == 1
     for: 15m
@@ -194,7 +194,7 @@ groups:
     annotations:
       summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not survive the loss of one more node.
       description: A node is down or cannot take the address over. Take no other node down before it is back; the condition FaultTolerant has the details.
-      runbook_url: {{ $docs }}/operations.md#conditions
+      runbook_url: {{ $docs }}/alerts.md#mainstayendpointnotfaulttolerant
   - alert: MainstayAddressNotInCertificate
     expr: max by (kind, name, reason) (mainstay_condition{type="CertificateCoversEndpoint",status="False"}) == 1
     for: 15m
@@ -202,7 +202,7 @@ groups:
     annotations:
       summary: The API servers do not name a virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} in their certificates.
       description: Clients that use this address refuse the connection. The condition CertificateCoversEndpoint has the commands that repair it.
-      runbook_url: {{ $docs }}/operations.md#put-the-address-into-the-certificate
+      runbook_url: {{ $docs }}/alerts.md#mainstayaddressnotincertificate
   # A former leader goes on telling what it saw last, so the latest date is the newest.
   - alert: MainstayAPIServerCertificateExpiring
     expr: max by (node) (mainstay_endpoint_api_server_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
@@ -211,7 +211,7 @@ groups:
     annotations:
       summary: The certificate of the API server on {{ "{{ $labels.node }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
       description: Once it has expired, every client refuses this API server. kubeadm certs renew all renews it, on one node after the other; then restart the API server there.
-      runbook_url: {{ $docs }}/operations.md#the-certificate-of-an-api-server-expires
+      runbook_url: {{ $docs }}/alerts.md#mainstayapiservercertificateexpiring
   - alert: MainstayConfigurationNotApplied
     expr: max by (kind, name, reason) (mainstay_condition{type="ConfigurationApplied",status="False"}) == 1
     for: 30m
@@ -219,7 +219,7 @@ groups:
     annotations:
       summary: A node does not have the newest configuration of ControlPlaneEndpoint {{ "{{ $labels.name }}" }}.
       description: The roll-out waits for something. The condition ConfigurationApplied names the node or the reason.
-      runbook_url: {{ $docs }}/operations.md#reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayconfigurationnotapplied
 - name: mainstay-operator
   rules:
   - alert: MainstayAPIUnreachable
@@ -229,7 +229,7 @@ groups:
     annotations:
       summary: The replica {{ "{{ $labels.instance }}" }} has no session with any API server.
       description: It goes on observing, but cannot write what it sees. If it is one of several, look at the way from its node to port 6443; if all are, at the API servers.
-      runbook_url: {{ $docs }}/operations.md#a-replica-reaches-no-api-server
+      runbook_url: {{ $docs }}/alerts.md#mainstayapiunreachable
   - alert: MainstayResourceStalled
     expr: max by (kind, name, reason) (mainstay_condition{type="Stalled",status="True"}) == 1
     for: 15m
@@ -237,7 +237,7 @@ groups:
     annotations:
       summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} waits for a change by a person ({{ "{{ $labels.reason }}" }}).
       description: The operator does nothing more with it until then. The condition Stalled says what to change.
-      runbook_url: {{ $docs }}/operations.md#you-have-to-change-something
+      runbook_url: {{ $docs }}/alerts.md#mainstayresourcestalled
   - alert: MainstayResourcePaused
     expr: max by (kind, name, reason) (mainstay_condition{type="Paused",status="True"}) == 1
     for: 720m
@@ -245,7 +245,7 @@ groups:
     annotations:
       summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} has been paused for twelve hours.
       description: Its changes are not rolled out, and nothing is repaired. Set spec.paused to false when the work is done.
-      runbook_url: {{ $docs }}/operations.md#reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayresourcepaused
   # The PodMonitor of the chart gives the job this name.
   - alert: MainstayReplicaSilent
     expr: up{job="{{ .Release.Namespace }}/mainstay-operator"} == 0
@@ -254,7 +254,7 @@ groups:
     annotations:
       summary: The operator's replica {{ "{{ $labels.instance }}" }} gives no metrics.
       description: The other replicas go on. Look at the pod on that node, and whether port {{ $port }} is open between the nodes.
-      runbook_url: {{ $docs }}/ports.md#for-a-firewall
+      runbook_url: {{ $docs }}/alerts.md#mainstayreplicasilent
   - alert: MainstayReconcileErrors
     expr: sum by (controller) (increase(operator_sdk_controllers_execution_reconcile_failure_total[15m])) > 10
     for: 5m
@@ -262,7 +262,7 @@ groups:
     annotations:
       summary: Reconciles of {{ "{{ $labels.controller }}" }} fail again and again.
       description: The API server refuses requests, or the operator has a defect. The condition Ready and the log of the leading replica have the error.
-      runbook_url: {{ $docs }}/operations.md#reasons
+      runbook_url: {{ $docs }}/alerts.md#mainstayreconcileerrors
   # Without this, rules over metrics that nobody collects would look like a healthy cluster.
   - alert: MainstayNotObserved
     expr: absent(mainstay_api_reachable)
@@ -271,5 +271,5 @@ groups:
     annotations:
       summary: No metrics of Mainstay are collected.
       description: The operator does not run, or Prometheus does not scrape its port {{ $port }} with the token of the Secret mainstay-status-token.
-      runbook_url: {{ $docs }}/operations.md#read-status-and-metrics-from-elsewhere
+      runbook_url: {{ $docs }}/alerts.md#mainstaynotobserved
 {{- end }}

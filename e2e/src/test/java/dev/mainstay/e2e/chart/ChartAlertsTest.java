@@ -117,9 +117,9 @@ class ChartAlertsTest {
     String expression = rule.path("expr").asText();
     assertThat(expression.chars().filter(c -> c == '(').count())
         .isEqualTo(expression.chars().filter(c -> c == ')').count());
-    String[] runbook = annotations.path("runbook_url").asText().split("[/#]", -1);
-    String page = runbook[runbook.length - 2];
-    assertThat(headings(Path.of("../docs", page))).contains(runbook[runbook.length - 1]);
+    String section = rule.path("alert").asText().toLowerCase(Locale.ROOT);
+    assertThat(annotations.path("runbook_url").asText()).endsWith("/alerts.md#" + section);
+    assertThat(headings(Path.of("../docs/alerts.md"))).contains(section);
   }
 
   /** Returns the headings of a page in the form that links use. */
