@@ -19,7 +19,7 @@ push-chart: ## push the chart that make release wrote: make push-chart REGISTRY=
 bundle: images ## write it into a file, for nodes that reach no registry
 	@bash operator/images/bundle.sh
 
-release: images ## write image, chart, CRDs and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
+release: ## write image, chart, CRDs and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
 	@bash operator/images/release.sh "$(VERSION)" "$(REGISTRY)"
 
 test: ## everything CI runs: set this machine up, build, unit tests, e2e in a real cluster

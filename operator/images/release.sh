@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# release.sh VERSION REGISTRY: writes everything that a release needs into dist/. The image has to be there
-# (make images). Nothing is pushed.
+# release.sh VERSION REGISTRY: writes everything that a release needs into dist/. Nothing is pushed.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -16,10 +15,8 @@ if [[ -z ${notes//[[:space:]]/} ]]; then
   exit 1
 fi
 image=$registry/mainstay:$version
-arch=$(docker image inspect -f '{{.Architecture}}' mainstay/mainstay:dev) || {
-  echo "There is no image mainstay/mainstay:dev yet. Run: make images" >&2
-  exit 1
-}
+make --no-print-directory images
+arch=$(docker image inspect -f '{{.Architecture}}' mainstay/mainstay:dev)
 
 rm -rf dist
 mkdir dist
@@ -72,6 +69,10 @@ ARCH is amd64 or arm64. Then install the chart, or upgrade to it:
     helm upgrade --install mainstay mainstay-$version.tgz --namespace mainstay-system --create-namespace \\
       --reset-then-reuse-values
     kubectl label --overwrite namespace mainstay-system pod-security.kubernetes.io/enforce=privileged
+
+An upgrade keeps the values that you have set. If you have set the tags of the images, as \`make push\` says, add:
+
+    --set-string operator.image.tag=$version --set-string dataplane.image.tag=$version
 
 The notes that Helm prints have the next commands. \`sha256sum -c --ignore-missing SHA256SUMS\` checks the files.
 TEXT
