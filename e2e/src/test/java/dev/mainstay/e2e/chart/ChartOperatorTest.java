@@ -104,6 +104,20 @@ class ChartOperatorTest {
   }
 
   @Test
+  void affinityReplacesTheDefault() {
+    // Given
+    String term = "operator.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]";
+
+    // When
+    JsonNode affinity =
+        Chart.podOf(Chart.render(Map.of(term + ".topologyKey", "rack"))).path("affinity");
+
+    // Then
+    assertThat(affinity.findValuesAsText("topologyKey")).containsExactly("rack");
+    assertThat(affinity.has("nodeAffinity")).isFalse();
+  }
+
+  @Test
   void configuredPortIsUsedEverywhere() {
     // Given
     Map<String, Object> values = Map.of("operator.port", 9600, "alerts.enabled", true);

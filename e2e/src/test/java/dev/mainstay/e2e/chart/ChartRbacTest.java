@@ -68,6 +68,23 @@ class ChartRbacTest {
         .containsExactly("mainstay-system: coordination.k8s.io/leases get,create,update");
   }
 
+  @Test
+  void whoeverMayViewTheClusterMayReadBothResources() {
+    // When
+    Stream<JsonNode> roles =
+        Chart.ofKind(objects, "ClusterRole").stream()
+            .filter(
+                role ->
+                    role.at("/metadata/labels/rbac.authorization.k8s.io~1aggregate-to-view")
+                        .asBoolean());
+
+    // Then
+    assertThat(roles.flatMap(ChartRbacTest::rights))
+        .containsExactly(
+            "cluster: mainstay.dev/controlplaneendpoints get,list,watch",
+            "cluster: mainstay.dev/etcdtopologies get,list,watch");
+  }
+
   private static boolean isKubeVips(JsonNode object) {
     return object.at("/metadata/name").asText().equals("mainstay-kube-vip");
   }

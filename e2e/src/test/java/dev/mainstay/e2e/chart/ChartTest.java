@@ -20,6 +20,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ChartTest {
   @Test
+  void everyObjectBesideTheCrdsGetsCommonLabelsAndAnnotations() {
+    // When
+    List<JsonNode> all =
+        Chart.render(
+            Map.of(
+                "commonLabels.team",
+                "platform",
+                "commonAnnotations.owner",
+                "ops",
+                "alerts.enabled",
+                true,
+                "monitors.enabled",
+                true,
+                "dashboards.enabled",
+                true,
+                "crds.enabled",
+                false));
+
+    // Then
+    assertThat(all)
+        .extracting(object -> object.path("metadata"))
+        .allSatisfy(
+            metadata -> {
+              assertThat(metadata.at("/labels/team").asText()).isEqualTo("platform");
+              assertThat(metadata.at("/annotations/owner").asText()).isEqualTo("ops");
+            });
+  }
+
+  @Test
   void lintFindsNothing() {
     assertThat(new Helm(Chart.FOLDER).lint().strict().quiet().call().isFailed()).isFalse();
   }

@@ -15,7 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -55,9 +57,7 @@ class HttpPagesTest {
   @Test
   void remoteClientNeedsTokenExceptForHealthChecks() throws Exception {
     // Given
-    Optional<InetAddress> address = address();
-    assumeTrue(address.isPresent(), "no IPv4 address besides loopback");
-    String host = address.get().getHostAddress();
+    String host = remoteHost();
 
     // Then
     assertThat(code(host, "/healthz", null)).isEqualTo(200);
@@ -67,14 +67,46 @@ class HttpPagesTest {
     assertThat(code(host, "/status", "Bearer u")).isEqualTo(200);
   }
 
+  @Test
+  void browserIsAskedForTokenAndToldTheWayWithoutIt() throws Exception {
+    // When
+    HttpResponse<String> refusal = get(remoteHost(), "/status", basic("anyone:wrong"));
+
+    // Then
+    assertThat(refusal.statusCode()).isEqualTo(401);
+    assertThat(refusal.headers().allValues("WWW-Authenticate"))
+        .contains("Basic realm=\"Mainstay\"");
+    assertThat(refusal.body())
+        .contains(
+            "mainstay-status-token",
+            "ssh -L %1$d:127.0.0.1:%1$d NODE".formatted(pages.address().getPort()));
+    assertThat(code(remoteHost(), "/status", basic("anyone:t"))).isEqualTo(200);
+  }
+
+  private static String basic(String credentials) {
+    return "Basic "
+        + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String remoteHost() throws IOException {
+    Optional<InetAddress> address = address();
+    assumeTrue(address.isPresent(), "no IPv4 address besides loopback");
+    return address.get().getHostAddress();
+  }
+
   private int code(String host, String path, String authorization) throws Exception {
+    return get(host, path, authorization).statusCode();
+  }
+
+  private HttpResponse<String> get(String host, String path, String authorization)
+      throws Exception {
     var request =
         HttpRequest.newBuilder(
             URI.create("http://" + host + ":" + pages.address().getPort() + path));
     if (authorization != null) {
       request.header("Authorization", authorization);
     }
-    return http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private static Optional<InetAddress> address() throws IOException {
