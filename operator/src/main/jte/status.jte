@@ -29,6 +29,7 @@
   ol { list-style: none; margin: 0; padding: 0 0 0 1rem; border-left: 2px solid var(--line); }
   li { margin: .5rem 0; }
   .bar { height: .4rem; min-width: 2px; background: var(--bad); border-radius: .2rem; }
+  .bar.planned { background: var(--good); }
   pre { overflow-x: auto; border: 1px solid var(--line); border-radius: .5rem; padding: 1rem; font-size: .85rem; }
 </style>
 @endraw
@@ -79,9 +80,9 @@
 <p>No move and no outage since this replica started.</p>
 @else
 <ol>
-@for(var move : view.moves())
-<li><time>${move.time()}</time> ${move.address()}: ${move.nodes()}, ${move.outage()}
-<div class="bar" style="width: ${move.share()}%"></div></li>
+@for(var entry : view.moves())
+<li><time>${entry.time()}</time> <strong>${entry.move().what()}</strong> ${entry.move().address()}: ${entry.move().nodes()}, ${entry.outage()}
+<div class="bar ${entry.move().planned() ? "planned" : ""}" style="width: ${entry.share()}%"></div></li>
 @endfor
 </ol>
 @endif

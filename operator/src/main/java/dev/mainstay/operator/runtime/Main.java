@@ -203,7 +203,7 @@ public final class Main {
   }
 
   private HttpPages pages() throws IOException {
-    var endpointMetrics = new EndpointMetrics(observer, surroundings::expiries, registry);
+    var endpointMetrics = new EndpointMetrics(observer, surroundings::expiries, clock, registry);
     var conditionMetrics = new ConditionMetrics(registry);
     ReplicaMetrics.register(registry, this::leading, () -> session != null);
     return new HttpPages(
@@ -236,7 +236,7 @@ public final class Main {
         session != null,
         leading(),
         observer.endpoints().stream()
-            .map(e -> EndpointReport.of(e, observer.view(e), now))
+            .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
             .toList(),
         etcd.reports());
   }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Candidate;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
@@ -21,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,15 +41,20 @@ final class Targets {
 
   private final Path file;
   private final ObjectMapper json;
-  private volatile Saved now = new Saved(List.of(), List.of(), StatusToken.NONE);
+  private volatile Saved now = new Saved(List.of(), List.of(), StatusToken.NONE, Map.of());
 
   Targets(Path stateDir, ObjectMapper json) {
     this.file = stateDir.resolve("targets.json");
     this.json = json;
   }
 
-  record Saved(List<EndpointTargets> endpoints, List<EtcdWatch> etcd, StatusToken token) {
+  record Saved(
+      List<EndpointTargets> endpoints,
+      List<EtcdWatch> etcd,
+      StatusToken token,
+      Map<String, List<Failover>> histories) {
     Saved {
+      histories = histories == null ? Map.of() : histories;
       token = token == null ? StatusToken.NONE : token;
     }
   }
@@ -60,6 +69,11 @@ final class Targets {
 
   List<EndpointTargets> endpoints() {
     return now.endpoints();
+  }
+
+  /** The moves in the status of an endpoint. The status page shows them also without the API. */
+  List<Failover> history(String endpoint) {
+    return now.histories().getOrDefault(endpoint, List.of());
   }
 
   /** The etcd clusters to watch, beginning with the oldest resource. */
@@ -98,7 +112,9 @@ final class Targets {
                 .toList(),
             // If the Secret was deleted, the leader creates a new one within a minute. Until then
             // the nodes accept the old token.
-            inventory.token().orElse(now.token()));
+            inventory.token().orElse(now.token()),
+            inventory.endpoints().stream()
+                .collect(Collectors.toMap(e -> e.getMetadata().getName(), Targets::history)));
     if (!next.equals(now)) {
       now = next;
       save(next);
@@ -118,6 +134,13 @@ final class Targets {
           .addKeyValue("error", e.getMessage())
           .log("topology not kept on disk; a restart without API server would know nothing");
     }
+  }
+
+  private static List<Failover> history(ControlPlaneEndpoint endpoint) {
+    return Optional.ofNullable(endpoint.getStatus())
+        .map(ControlPlaneEndpointStatus::failover)
+        .map(FailoverStatus::history)
+        .orElse(List.of());
   }
 
   /** Empty until the status contains the ports, because nothing can be probed before. */

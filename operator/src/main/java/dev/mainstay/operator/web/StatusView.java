@@ -4,13 +4,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
-import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -34,9 +31,8 @@ public record StatusView(
     List<Node> nodes,
     String mayGoDown,
     List<Etcd> etcd,
-    List<Move> moves,
+    List<TimelineEntry> moves,
     String text) {
-  private static final int MOVES = 10;
 
   /** How a value is marked, besides its text. */
   public enum Mark {
@@ -81,9 +77,6 @@ public record StatusView(
   /** One etcd; {@code tolerance}: how many more members may fail. */
   public record Etcd(String name, Fact state, String summary, Fact tolerance) {}
 
-  /** One move of an address. {@code share}: its outage, in per cent of the longest one. */
-  public record Move(String time, String address, String nodes, String outage, int share) {}
-
   /** {@code text}: the page for terminals. */
   public static StatusView of(
       String seenFrom,
@@ -104,7 +97,7 @@ public record StatusView(
         names.stream().map(name -> node(name, endpoints, topologies)).toList(),
         mayGoDown(topologies),
         topologies.stream().map(StatusView::etcd).toList(),
-        moves(endpoints),
+        TimelineEntry.all(endpoints),
         text);
   }
 
@@ -117,7 +110,9 @@ public record StatusView(
                     endpoint.endpoint(),
                     new Fact(
                         EndpointPage.answer(a, now),
-                        EndpointPage.isStale(a, now) ? Mark.UNKNOWN : Mark.of(a.answering())),
+                        EndpointReport.isStale(a.askedAt(), now)
+                            ? Mark.UNKNOWN
+                            : Mark.of(a.answering())),
                     EndpointPage.remarks(a, endpoint.nodes())));
   }
 
@@ -145,13 +140,18 @@ public record StatusView(
             ? Fact.UNKNOWN
             : new Fact(working + " of " + balancers + " work", Mark.of(working == balancers)),
         apiServer(name, endpoints),
-        topologies.stream()
-            .flatMap(t -> members(t.status()))
-            .filter(member -> name.equals(member.node()))
-            .map(StatusView::member)
-            .max(Comparator.comparing(Fact::mark)) // what is bad comes last
-            .orElse(new Fact("none", Mark.UNKNOWN)),
+        member(name, topologies),
         mayGoDown(name, topologies));
+  }
+
+  private static Fact member(String node, List<EtcdReport> topologies) {
+    boolean allKnown = topologies.stream().allMatch(t -> t.status().members() != null);
+    return topologies.stream()
+        .flatMap(t -> members(t.status()))
+        .filter(member -> node.equals(member.node()))
+        .map(StatusView::member)
+        .max(Comparator.comparing(Fact::mark)) // what is bad comes last
+        .orElse(allKnown ? new Fact("none", Mark.UNKNOWN) : Fact.UNKNOWN);
   }
 
   /** Every etcd that has a member on the node has to allow it. Without a member, any may answer. */
@@ -228,29 +228,5 @@ public record StatusView(
 
   private static Stream<MemberStatus> members(EtcdTopologyStatus status) {
     return Stream.ofNullable(status.members()).flatMap(List::stream);
-  }
-
-  private static long millis(Transition move) {
-    return Objects.requireNonNullElse(move.outageMillis(), 0);
-  }
-
-  private static List<Move> moves(List<EndpointReport> endpoints) {
-    List<Transition> moves = new ArrayList<>();
-    endpoints.forEach(endpoint -> moves.addAll(endpoint.moves()));
-    moves.sort(Comparator.comparing(Transition::at).reversed());
-    List<Transition> shown = moves.subList(0, Math.min(MOVES, moves.size()));
-    long longest = shown.stream().mapToLong(StatusView::millis).max().orElse(0);
-    return shown.stream()
-        .map(
-            move ->
-                new Move(
-                    move.at().truncatedTo(ChronoUnit.SECONDS).toString(),
-                    move.address(),
-                    EndpointPage.nodes(move),
-                    move.outageMillis() == null
-                        ? "outage not measured"
-                        : move.outageMillis() + " ms without an answer",
-                    longest == 0 ? 0 : (int) (100 * millis(move) / longest)))
-        .toList();
   }
 }

@@ -152,7 +152,8 @@ class AlertMetricsTest {
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> registry.scrape().contains("mainstay_etcd_member_participating{"));
-      new EndpointMetrics(observer, e -> Map.of("cp-1", Instant.EPOCH), registry).refresh();
+      new EndpointMetrics(observer, e -> Map.of("cp-1", Instant.EPOCH), Clock.systemUTC(), registry)
+          .refresh();
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of());
       return registry.scrape();
     }

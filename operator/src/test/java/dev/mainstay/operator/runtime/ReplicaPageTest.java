@@ -33,7 +33,7 @@ class ReplicaPageTest {
                 NOW,
                 false,
                 false,
-                List.of(EndpointReport.of("main", view, NOW)),
+                List.of(EndpointReport.of("main", view, List.of(), NOW)),
                 List.of(etcd))
             .text();
 

@@ -3,6 +3,8 @@ package dev.mainstay.operator.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
@@ -106,6 +108,20 @@ class HtmlPageTest {
   }
 
   @Test
+  void memberIsNotKnownWithoutMemberList() throws IOException {
+    // Given
+    var sights = Map.of("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
+    var endpoint =
+        EndpointReport.of("main", new EndpointView(Map.of(), sights, List.of()), List.of(), NOW);
+
+    // When
+    StatusView view = StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), NOW, "");
+
+    // Then
+    assertThat(view.nodes()).extracting(Node::etcd).containsExactly(Fact.UNKNOWN);
+  }
+
+  @Test
   void textFromElsewhereIsNoHtml() throws IOException {
     assertThat(HtmlPage.of(view("<script>alert(1)</script>")))
         .contains("&lt;script&gt;alert(1)")
@@ -127,12 +143,13 @@ class HtmlPageTest {
         new EndpointView(
             Map.of(VIP, new AddressView("cp-2", true, NOW, null)),
             sights,
-            List.of(
-                new Transition(VIP, "cp-3", "cp-1", NOW.minusSeconds(9000), 50, 2, "cp-2"),
-                new Transition(VIP, "cp-1", "cp-2", NOW.minusSeconds(60), 250, 9, "cp-3")));
+            List.of(new Transition(VIP, "cp-1", "cp-2", NOW.minusSeconds(60), 250, 9, "cp-3")));
+    String earlier = NOW.minusSeconds(9000).toString();
+    var switchover =
+        new Failover(VIP, "cp-3", "cp-1", earlier, 50, "50ms", Kind.Switchover, "Requested", null);
     return StatusView.of(
         "Seen from node cp-3.",
-        List.of(EndpointReport.of("main", seen, NOW)),
+        List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
         List.of(etcd("main", ETCD.replace("THIRD", thirdNode))),
         NOW,
         "the text page\n");

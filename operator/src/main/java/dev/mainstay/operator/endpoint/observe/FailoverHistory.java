@@ -149,6 +149,11 @@ public final class FailoverHistory {
     return a.address().equals(b.address()) && a.to().equals(b.to()) && near(a.at(), b.at());
   }
 
+  /** Whether the history has an entry for this move. It has none for interruptions. */
+  public static boolean contains(List<Failover> history, Transition t) {
+    return !t.to().equals(t.from()) && indexOf(history, t) >= 0;
+  }
+
   private static int indexOf(List<Failover> history, Transition t) {
     for (int i = 0; i < history.size(); i++) {
       Failover f = history.get(i);

@@ -23,6 +23,11 @@ public record Transition(
     @Nullable Integer outageMillis,
     int failedAttempts,
     String observer) {
+  /** The outage; null for a replica on the old or the new holder, which its own kernel answers. */
+  public @Nullable Integer independentOutageMillis() {
+    return observer.equals(from) || observer.equals(to) ? null : outageMillis;
+  }
+
   /** When the address answered again. */
   public Instant end() {
     return outageMillis == null ? at : at.plusMillis(outageMillis);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
@@ -9,6 +10,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +27,7 @@ import java.util.function.Function;
 public final class EndpointMetrics {
   private final EndpointObserver observer;
   private final Function<String, Map<String, Instant>> expiries;
+  private final Clock clock;
   private final MeterRegistry registry;
   private final MultiGauge answering;
   private final MultiGauge lastOutage;
@@ -41,17 +44,22 @@ public final class EndpointMetrics {
   public EndpointMetrics(
       EndpointObserver observer,
       Function<String, Map<String, Instant>> expiries,
+      Clock clock,
       MeterRegistry registry) {
     this.observer = observer;
     this.expiries = expiries;
+    this.clock = clock;
     this.registry = registry;
     this.answering =
-        gauge(registry, "mainstay.endpoint.answering", "1 while the virtual IP answers.");
+        gauge(
+            registry,
+            "mainstay.endpoint.answering",
+            "1 while the virtual IP answers; not a number if it was not asked lately.");
     this.lastOutage =
         gauge(
             registry,
             "mainstay.endpoint.last.outage.seconds",
-            "Length of the last outage this replica saw; not a number if it measured none.");
+            "Length of the last outage this replica saw; not a number on the old and the new holder.");
     this.holders =
         gauge(
             registry,
@@ -107,7 +115,7 @@ public final class EndpointMetrics {
           .forEach(
               (address, a) -> {
                 Tags tags = tags(endpoint, address);
-                up.add(MultiGauge.Row.of(tags, a.answering() ? 1 : 0));
+                up.add(MultiGauge.Row.of(tags, answering(a, clock.instant())));
                 held.add(MultiGauge.Row.of(tags, holders(view, address)));
                 outage.add(row(tags, lastOutageSeconds(view, address)));
                 // The counter has to exist before the first move. Otherwise queries do not see that
@@ -142,11 +150,19 @@ public final class EndpointMetrics {
     return Tags.of("endpoint", endpoint, "address", address);
   }
 
+  /** An old 1 would keep the alert for a dead address from firing. */
+  static double answering(AddressView seen, Instant now) {
+    if (EndpointReport.isStale(seen.lastAttempt(), now)) {
+      return Double.NaN;
+    }
+    return seen.answering() ? 1 : 0;
+  }
+
   private static Optional<Double> lastOutageSeconds(EndpointView view, String address) {
     return view.transitions().reversed().stream()
         .filter(t -> t.address().equals(address))
         .findFirst()
-        .map(Transition::outageMillis)
+        .map(Transition::independentOutageMillis)
         .map(millis -> millis / 1000.0);
   }
 

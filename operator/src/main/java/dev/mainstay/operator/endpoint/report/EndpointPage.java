@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeReport.Vrrp;
-import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Address;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Node;
 import dev.mainstay.operator.status.TextTable;
@@ -20,9 +19,6 @@ import java.util.stream.Stream;
  * urgent information comes first.
  */
 public final class EndpointPage {
-  /** An address is probed forty times a second, so an older result means that probing stopped. */
-  private static final Duration STALE = Duration.ofSeconds(5);
-
   private static final int MOVES = 5;
 
   private EndpointPage() {}
@@ -51,17 +47,11 @@ public final class EndpointPage {
         .toString();
   }
 
-  /** Whether this replica has not asked the address lately, so that its state is not known. */
-  public static boolean isStale(Address address, Instant now) {
-    Instant asked = address.askedAt();
-    return asked == null || asked.plus(STALE).isBefore(now);
-  }
-
   /** The rest of a sentence that begins with the address. */
   public static String answer(Address address, Instant now) {
     Instant asked = address.askedAt();
     String holder = address.holder();
-    if (isStale(address, now)) {
+    if (EndpointReport.isStale(asked, now)) {
       return "is NOT KNOWN: this replica has not asked %s. Read the page of another node."
           .formatted(asked == null ? "yet" : "for " + age(asked, now));
     }
@@ -161,27 +151,20 @@ public final class EndpointPage {
             : ", DOWN: " + String.join(" ", report.backendsDown()));
   }
 
-  private static String moves(List<Transition> moves) {
+  private static String moves(List<Move> moves) {
     if (moves.isEmpty()) {
       return "No move and no outage since this replica started.\n";
     }
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("LAST MOVES", "VIRTUAL IP", "HOLDER", "OUTAGE"));
-    for (Transition move : moves.subList(0, Math.min(MOVES, moves.size()))) {
-      rows.add(List.of(time(move.at()), move.address(), nodes(move), outage(move)));
+    rows.add(List.of("LAST MOVES", "VIRTUAL IP", "HOLDER", "OUTAGE", "WHAT"));
+    for (Move move : moves.subList(0, Math.min(MOVES, moves.size()))) {
+      rows.add(List.of(time(move.at()), move.address(), move.nodes(), outage(move), move.what()));
     }
     return TextTable.of(rows);
   }
 
-  private static String outage(Transition move) {
+  private static String outage(Move move) {
     return move.outageMillis() == null ? FailoverHistory.NOT_MEASURED : move.outageMillis() + " ms";
-  }
-
-  /** Between which nodes the address moved. */
-  public static String nodes(Transition move) {
-    return move.to().equals(move.from())
-        ? move.to() + " again"
-        : "%s -> %s".formatted(move.from() == null ? "?" : move.from(), move.to());
   }
 
   private static String time(Instant time) {

@@ -1,12 +1,13 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeReport.Vrrp;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
-import dev.mainstay.operator.endpoint.observe.Transition;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param moves newest first
  */
 public record EndpointReport(
-    String endpoint, List<Address> addresses, List<Node> nodes, List<Transition> moves) {
+    String endpoint, List<Address> addresses, List<Node> nodes, List<Move> moves) {
+  /** An address is probed at least once a second, so an older result means that probing stopped. */
+  private static final Duration STALE = Duration.ofSeconds(5);
 
   /**
    * One virtual IP.
@@ -56,8 +59,9 @@ public record EndpointReport(
    */
   public record Node(String name, @Nullable NodeReport report, @Nullable Instant seen) {}
 
-  /** Pure. */
-  public static EndpointReport of(String endpoint, EndpointView view, Instant now) {
+  /** Pure. {@code history}: the moves in the resource, when it was last read. */
+  public static EndpointReport of(
+      String endpoint, EndpointView view, List<Failover> history, Instant now) {
     Map<String, Set<String>> kernels = view.holders(now).kernels();
     return new EndpointReport(
         endpoint,
@@ -76,7 +80,12 @@ public record EndpointReport(
             .values().stream()
                 .map(s -> new Node(s.node(), s.fresh(now).orElse(null), s.seen()))
                 .toList(),
-        view.transitions().reversed());
+        Move.timeline(history, view.transitions()));
+  }
+
+  /** Whether this replica has not asked an address lately, so that its state is not known. */
+  public static boolean isStale(@Nullable Instant askedAt, Instant now) {
+    return askedAt == null || askedAt.plus(STALE).isBefore(now);
   }
 
   private static Address address(

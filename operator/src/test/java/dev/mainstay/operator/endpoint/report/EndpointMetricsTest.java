@@ -54,7 +54,7 @@ class EndpointMetricsTest {
                 new Fetcher(new ObjectMapper(), () -> "", System::nanoTime),
                 Clock.systemUTC(),
                 System::nanoTime)) {
-      var metrics = new EndpointMetrics(observer, e -> Map.of(), registry);
+      var metrics = new EndpointMetrics(observer, e -> Map.of(), Clock.systemUTC(), registry);
 
       // When
       int port = address.getAddress().getPort();
@@ -75,6 +75,16 @@ class EndpointMetricsTest {
     } finally {
       address.stop(0);
     }
+  }
+
+  @ParameterizedTest(name = "answered: {0}, {1} s ago: {2}")
+  @CsvSource({"true, 1, 1", "false, 1, 0", "true, 6, NaN", "false, 6, NaN"})
+  void oldAnswerIsNotKnown(boolean answered, int seconds, Double value) {
+    // Given
+    var seen = new EndpointView.AddressView("cp-1", answered, Instant.EPOCH, null);
+
+    // Then
+    assertThat(EndpointMetrics.answering(seen, Instant.ofEpochSecond(seconds))).isEqualTo(value);
   }
 
   @ParameterizedTest(name = "{0}: {1}")

@@ -74,7 +74,7 @@ class EndpointPageTest {
 
     // When, Then
     for (Map.Entry<String, EndpointView> view : views.entrySet()) {
-      EndpointReport report = EndpointReport.of("main", view.getValue(), NOW);
+      EndpointReport report = EndpointReport.of("main", view.getValue(), List.of(), NOW);
       golden.expect(view.getKey() + ".txt", EndpointPage.of(List.of(report), NOW));
     }
     golden.expect("no-endpoint.txt", EndpointPage.of(List.of(), NOW));
@@ -98,7 +98,7 @@ class EndpointPageTest {
   }
 
   private static Transition moved(String from, String to, int outage, Duration ago) {
-    return new Transition(VIP, from, to, NOW.minus(ago), outage, outage / 25, "cp-3");
+    return new Transition(VIP, from, to, NOW.minus(ago), outage, outage / 25, "cp-4");
   }
 
   /** A healthy node whose kernel has these addresses. */

@@ -1,0 +1,44 @@
+package dev.mainstay.operator.web;
+
+import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.endpoint.report.Move;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * One move of an address, as the browser shows it.
+ *
+ * @param share its outage, in per cent of the longest one on the page
+ */
+public record TimelineEntry(Move move, int share) {
+  private static final int SHOWN = 10;
+
+  /** The last moves of all endpoints, newest first. */
+  static List<TimelineEntry> all(List<EndpointReport> endpoints) {
+    List<Move> moves =
+        endpoints.stream()
+            .flatMap(endpoint -> endpoint.moves().stream())
+            .sorted(Move.NEWEST_FIRST)
+            .limit(SHOWN)
+            .toList();
+    long longest = moves.stream().mapToLong(TimelineEntry::millis).max().orElse(0);
+    return moves.stream()
+        .map(move -> new TimelineEntry(move, (int) (100 * millis(move) / Math.max(1, longest))))
+        .toList();
+  }
+
+  public String time() {
+    return move.at().truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  public String outage() {
+    return move.outageMillis() == null
+        ? "outage not measured"
+        : move.outageMillis() + " ms without an answer";
+  }
+
+  private static long millis(Move move) {
+    return Objects.requireNonNullElse(move.outageMillis(), 0);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.observe.Transition;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MoveTest {
+  private static final Instant AT = Instant.parse("2026-01-02T03:14:15Z");
+  private static final String VIP = "192.0.2.100";
+
+  @Test
+  void resourceGivesOutageAndCauseOfMoveThatItKnows() {
+    // Given
+    var history =
+        List.of(
+            new Failover(
+                VIP,
+                "cp-1",
+                "cp-2",
+                AT.toString(),
+                140,
+                "140ms",
+                Kind.Failover,
+                "NodeSilent",
+                null));
+    var seen =
+        List.of(
+            new Transition(VIP, "cp-1", "cp-2", AT.plusMillis(200), 0, 0, "cp-2"),
+            new Transition(VIP, "cp-2", "cp-2", AT.plusSeconds(3), 90, 3, "cp-3"),
+            new Transition(VIP, "cp-2", "cp-1", AT.plusSeconds(60), 250, 9, "cp-3"));
+
+    // When
+    List<Move> moves = Move.timeline(history, seen);
+
+    // Then
+    assertThat(moves)
+        .extracting(Move::nodes, Move::outageMillis, Move::what)
+        .containsExactly(
+            tuple("cp-2 -> cp-1", 250, "Move (cause not known)"),
+            tuple("cp-2 again", 90, "Interruption"),
+            tuple("cp-1 -> cp-2", 140, "Failover (NodeSilent)"));
+  }
+
+  @ParameterizedTest(name = "seen from {0}: {1}")
+  @CsvSource({"cp-1,", "cp-2,", "cp-3, 250"})
+  void onlyReplicaOnThirdNodeShowsItsOwnMeasurement(String observer, @Nullable Integer outage) {
+    // Given
+    var seen = List.of(new Transition(VIP, "cp-1", "cp-2", AT, 250, 9, observer));
+
+    // Then
+    assertThat(Move.timeline(List.of(), seen).getFirst().outageMillis()).isEqualTo(outage);
+  }
+}
