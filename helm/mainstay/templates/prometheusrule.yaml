@@ -103,13 +103,14 @@ groups:
       summary: The certificate of etcd member {{ "{{ $labels.member }}" }} expires within a day, or has expired.
       description: kubeadm makes those of all members on the same day, so the quorum may end with it. Renew it (kubeadm certs renew all where kubeadm made it) and restart the member, one at a time.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdcertificateending
+  # Not the condition on the resource: a corrupted etcd refuses to store it.
   - alert: MainstayEtcdCorrupt
-    expr: max by (kind, name, reason) (mainstay_condition{type="AlarmsClear",status="False",reason="Corrupt"}) == 1
+    expr: max by (topology) (mainstay_etcd_corrupt) == 1
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: A member of etcd {{ "{{ $labels.name }}" }} has corrupted data.
-      description: Nobody knows which member is right. Take no node down, save a snapshot of each member, and replace the member that kubectl describe etcdtopo {{ "{{ $labels.name }}" }} names.
+      summary: A member of etcd {{ "{{ $labels.topology }}" }} has corrupted data.
+      description: Nobody knows which member is right. Take no node down, save a snapshot of each member, and replace the member that curl -s 127.0.0.1:{{ $port }} on a control-plane node names.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdcorrupt
   - alert: MainstayEtcdQuotaHigh
     expr: max by (kind, name, reason) (mainstay_condition{type="StorageHealthy",status="False",reason=~"QuotaHigh|QuotaCritical"}) == 1

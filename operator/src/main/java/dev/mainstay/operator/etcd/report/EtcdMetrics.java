@@ -23,10 +23,12 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +90,9 @@ public final class EtcdMetrics {
         "QuorumAvailable");
     metrics.flag(
         registry, "disruption.allowed", "any one node may be taken down", "DisruptionAllowed");
+    Gauge.builder("mainstay.etcd.corrupt", metrics::corrupt)
+        .description("1 while etcd holds the alarm CORRUPT, which also stops writes of the status")
+        .register(registry);
     Gauge.builder("mainstay.etcd.orphans", metrics::orphans)
         .description("Members that no node runs and that answer nobody")
         .register(registry);
@@ -141,20 +146,21 @@ public final class EtcdMetrics {
   }
 
   private double condition(String type) {
-    List<Condition> all = status().conditions();
-    return all == null
-        ? Double.NaN
-        : all.stream()
-            .filter(c -> c.type().equals(type))
-            .mapToDouble(
-                c ->
-                    switch (c.status()) {
-                      case "True" -> 1;
-                      case "False" -> 0;
-                      default -> Double.NaN;
-                    })
-            .findFirst()
-            .orElse(Double.NaN);
+    return known(type).map(c -> c.status().equals("True") ? 1.0 : 0.0).orElse(Double.NaN);
+  }
+
+  private double corrupt() {
+    return known("AlarmsClear")
+        .map(c -> c.reason().equals("Corrupt") ? 1.0 : 0.0)
+        .orElse(Double.NaN);
+  }
+
+  /** The condition as this replica sees it; empty if it is Unknown. */
+  private Optional<Condition> known(String type) {
+    return Stream.ofNullable(status().conditions())
+        .flatMap(List::stream)
+        .filter(c -> c.type().equals(type) && !c.status().equals("Unknown"))
+        .findFirst();
   }
 
   private double orphans() {

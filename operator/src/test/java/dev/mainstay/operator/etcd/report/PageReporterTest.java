@@ -130,6 +130,24 @@ class PageReporterTest {
     assertThat(value("mainstay.etcd.quorum.available")).isZero();
   }
 
+  /** A corrupted etcd refuses writes, so the resource cannot show it. */
+  @Test
+  void corruptionIsReportedWithoutApi() {
+    // Given
+    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
+    prober.rounds(10);
+    double before = value("mainstay.etcd.corrupt");
+
+    // When
+    prober.sim.apiReachable = false;
+    prober.sim.errors = List.of("memberID:2 alarm:CORRUPT ");
+    prober.rounds(10);
+
+    // Then
+    assertThat(before).isZero();
+    assertThat(value("mainstay.etcd.corrupt")).isEqualTo(1);
+  }
+
   @Test
   void pageSaysThatThereWasNoRound() {
     // When
