@@ -50,14 +50,18 @@ public final class Prometheus implements AutoCloseable {
     }
   }
 
-  /** Whether a query has a result now. */
+  /** Whether a query has a result now that is a number. */
   public boolean hasData(String query) {
     ExecResult result =
         LabDocker.exec(
             containerId,
             SHORT,
             List.of("promtool", "query", "instant", "http://127.0.0.1:9090", query));
-    return result.exitCode() == 0 && !result.stdout().isBlank();
+    return result.exitCode() == 0
+        && result
+            .stdout()
+            .lines()
+            .anyMatch(line -> line.contains("=>") && !line.contains("=> NaN"));
   }
 
   /** Returns the pages that cannot be read now, each with the reason. */
