@@ -15,6 +15,7 @@ if [[ -z ${notes//[[:space:]]/} ]]; then
   exit 1
 fi
 image=$registry/mainstay:$version
+path=$(sed -E 's#^([^/]*[.:][^/]*|localhost)/##' <<<"$image") # what global.imageRegistry keeps
 make --no-print-directory images
 arch=$(docker image inspect -f '{{.Architecture}}' mainstay/mainstay:dev)
 
@@ -55,10 +56,12 @@ printf '%s\n' "$notes" | sed '1{/^$/d}' >dist/RELEASE_NOTES.md
 cat >dist/INSTALL.md <<TEXT
 # Install Mainstay $version
 
-The nodes need the image \`$image\`. If your registry does not have it yet:
+The nodes need the image \`$image\`. If they cannot pull it, push it to a registry
+of yours, and add \`--set global.imageRegistry=REGISTRY\` to the helm command below:
 
     docker load -i mainstay-$version-image-ARCH.tar.gz
-    docker push $image
+    docker tag $image REGISTRY/$path
+    docker push REGISTRY/$path
 
 Without a registry, on each control-plane node instead:
 
@@ -73,6 +76,9 @@ ARCH is amd64 or arm64. Then install the chart, or upgrade to it:
 An upgrade keeps the values that you have set. If you have set the tags of the images, as \`make push\` says, add:
 
     --set-string operator.image.tag=$version --set-string dataplane.image.tag=$version
+
+The chart contains the CRDs. To manage them yourself, apply \`mainstay-$version-crds.yaml\` with
+\`kubectl apply --server-side\` first, and add \`--set crds.enabled=false\`.
 
 The notes that Helm prints have the next commands. \`sha256sum -c --ignore-missing SHA256SUMS\` checks the files.
 TEXT
