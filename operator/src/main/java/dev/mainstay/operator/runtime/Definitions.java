@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the CRDs in the cluster are older than this operator. The API server drops fields
- * that they lack, without a word.
+ * of a spec that they lack, and refuses a status that has one.
  */
 final class Definitions {
   private static final Logger LOG = LoggerFactory.getLogger(Definitions.class);
@@ -75,7 +75,8 @@ final class Definitions {
         ? Optional.empty()
         : Optional.of(
             ("CustomResourceDefinition %s is older than this operator. It lacks %s%s, so the API server"
-                    + " drops what somebody writes there. Apply the CRDs of the operator's release; its"
+                    + " does not store that, and the status may no longer be updated. Apply the CRDs of"
+                    + " the operator's release; its"
                     + " chart does that with crds.enabled=true.")
                 .formatted(
                     name,
