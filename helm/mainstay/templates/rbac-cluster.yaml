@@ -1,12 +1,3 @@
-{{- /* Two operators would work against each other. The first one has brought the CRDs. */}}
-{{- if .Capabilities.APIVersions.Has "mainstay.dev/v1alpha1" }}
-{{- $binding := lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "mainstay" }}
-{{- range ($binding | default dict).subjects }}
-{{- if ne .namespace $.Release.Namespace }}
-{{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Upgrade that one, or remove it first: helm uninstall mainstay --namespace %s" .namespace .namespace) }}
-{{- end }}
-{{- end }}
-{{- end }}
 # All that the operator may do outside two namespaces. It writes status and one finalizer here.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -47,7 +47,7 @@ class InstallationE2E {
       cluster
           .kubectl("create", "namespace", Mainstay.NAMESPACE)
           .orThrow("create namespace " + Mainstay.NAMESPACE);
-      String chart = yaml(Chart.render(Map.of("crds.enabled", false)));
+      String chart = yaml(Chart.render(Map.of("crds.enabled", false, "dashboards.enabled", true)));
       cluster.apply(chart);
       for (Path resource : files("gitops/control-plane")) {
         cluster.apply(Files.readString(resource).replace("172.30.0.100", cluster.virtualIp(0)));
@@ -125,5 +125,70 @@ class InstallationE2E {
     // Then
     assertThatThrownBy(() -> new Helm(cluster, "other").install())
         .hasMessageContaining("Mainstay is installed in namespace mainstay-system already");
+  }
+
+  /** Argo CD renders the chart without a look at the cluster, and applies it by force. */
+  @Test
+  void secondInstallationWithoutHelmIsRefused() {
+    // Given
+    KubeadmCluster cluster = SharedCluster.settled().cluster();
+    LabNode node = cluster.liveControlPlaneNode();
+    cluster.write(node, "/etc/lab/second.yaml", yaml(Chart.render("other", Map.of())));
+
+    // When
+    ExecResult applied =
+        cluster.exec(
+            node,
+            "kubectl",
+            "apply",
+            "--server-side",
+            "--force-conflicts",
+            "--dry-run=server",
+            "-f",
+            "/etc/lab/second.yaml");
+
+    // Then: one cluster-wide binding, and three in the namespaces of Kubernetes
+    assertThat(applied.stderr().lines())
+        .filteredOn(line -> line.contains("installed in namespace mainstay-system already"))
+        .hasSize(4);
+  }
+
+  @Test
+  void olderDefinitionIsReportedOnItsResources() {
+    // Given
+    Mainstay mainstay = SharedCluster.settled();
+    KubeadmCluster cluster = mainstay.cluster();
+    String field =
+        "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/failover/properties/history";
+    String crd = "crd/controlplaneendpoints.mainstay.dev";
+    JsonNode history = cluster.kubectl("get", crd, "-o", "json").json("get " + crd).at(field);
+    patch(cluster, crd, Map.of("op", "remove", "path", field));
+    try {
+      // When
+      cluster
+          .kubectl(
+              "delete", "pods", "-n", Mainstay.NAMESPACE, "-l", "mainstay.dev/component=operator")
+          .orThrow("restart of the operator");
+
+      // Then
+      var _ =
+          Waiting.untilSeen(
+              "an Event names the missing field",
+              LONG,
+              Duration.ofSeconds(2),
+              () ->
+                  cluster
+                      .kubectl("get", "events", "--field-selector=reason=DefinitionOutdated")
+                      .orThrow("get events"),
+              events -> events.contains("It lacks status.failover.history"));
+    } finally {
+      patch(cluster, crd, Map.of("op", "add", "path", field, "value", history));
+    }
+  }
+
+  private static void patch(KubeadmCluster cluster, String object, Map<String, Object> operation) {
+    cluster
+        .kubectl("patch", object, "--type=json", "-p", Serialization.asJson(List.of(operation)))
+        .orThrow("patch " + object);
   }
 }

@@ -23,11 +23,16 @@ public final class Chart {
 
   /** Returns all objects in their rendered order. Throws if Helm refuses the values. */
   public static List<JsonNode> render(Map<String, Object> values) {
+    return render(NAMESPACE, values);
+  }
+
+  /** Does the same for another namespace. */
+  public static List<JsonNode> render(String namespace, Map<String, Object> values) {
     var command =
         new Helm(FOLDER)
             .template()
             .withName("mainstay")
-            .withNamespace(NAMESPACE)
+            .withNamespace(namespace)
             .withKubeVersion("1.31.0");
     values.forEach(command::set);
     return documents(command.call());

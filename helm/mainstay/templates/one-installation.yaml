@@ -1,0 +1,44 @@
+{{- /* Two operators would work against each other (ADR 0052). Helm can refuse the second one before it
+       changes anything. The first one has brought the CRDs. */}}
+{{- if .Capabilities.APIVersions.Has "mainstay.dev/v1alpha1" }}
+{{- $binding := lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "mainstay" }}
+{{- range ($binding | default dict).subjects }}
+{{- if ne .namespace $.Release.Namespace }}
+{{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Upgrade that one, or remove it first: helm uninstall mainstay --namespace %s" .namespace .namespace) }}
+{{- end }}
+{{- end }}
+{{- end }}
+# Argo CD and "helm template" do not look at the cluster. So the API server refuses to give the rights of
+# the operator to one in another namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: mainstay-one-installation
+  {{- include "mainstay.metadata" . | nindent 2 }}
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [rbac.authorization.k8s.io]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [clusterrolebindings, rolebindings]
+      resourceNames: [mainstay, mainstay-apiserver, mainstay-endpoint]
+      scope: "*"
+  validations:
+  - expression: >-
+      !object.subjects.exists(s, s.kind == 'ServiceAccount' && s.name == 'mainstay'
+      && s.namespace != oldObject.subjects[0].namespace)
+    messageExpression: >-
+      'Mainstay is installed in namespace ' + oldObject.subjects[0].namespace
+      + ' already, and a cluster can have only one. Upgrade that one, or remove it first.'
+    message: Mainstay is installed in another namespace already, and a cluster can have only one.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: mainstay-one-installation
+  {{- include "mainstay.metadata" . | nindent 2 }}
+spec:
+  policyName: mainstay-one-installation
+  validationActions: [Deny]
