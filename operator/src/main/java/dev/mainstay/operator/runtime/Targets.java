@@ -5,10 +5,10 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Candidate;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
+import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.token.StatusToken;
@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -137,10 +136,8 @@ final class Targets {
   }
 
   private static List<Failover> history(ControlPlaneEndpoint endpoint) {
-    return Optional.ofNullable(endpoint.getStatus())
-        .map(ControlPlaneEndpointStatus::failover)
-        .map(FailoverStatus::history)
-        .orElse(List.of());
+    ControlPlaneEndpointStatus status = endpoint.getStatus();
+    return FailoverHistory.entries(status == null ? null : status.failover());
   }
 
   /** Empty until the status contains the ports, because nothing can be probed before. */

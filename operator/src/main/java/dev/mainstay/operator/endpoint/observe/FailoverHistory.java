@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,9 +56,7 @@ public final class FailoverHistory {
       Collection<Transition> seen,
       Instant now,
       Function<Transition, Cause> cause) {
-    List<Failover> history =
-        new ArrayList<>(
-            previous == null || previous.history() == null ? List.of() : previous.history());
+    List<Failover> history = new ArrayList<>(entries(previous));
     long total = previous == null || previous.total() == null ? 0 : previous.total();
     Instant since =
         previous == null || previous.since() == null
@@ -83,6 +82,22 @@ public final class FailoverHistory {
         ? previous
         : new FailoverStatus(
             total, kept.getFirst(), kept, previous == null ? null : previous.since());
+  }
+
+  /** The history of a status, without entries whose time somebody has damaged. */
+  public static List<Failover> entries(@Nullable FailoverStatus status) {
+    return status == null || status.history() == null
+        ? List.of()
+        : status.history().stream().filter(FailoverHistory::hasTime).toList();
+  }
+
+  private static boolean hasTime(Failover entry) {
+    try {
+      var _ = Instant.parse(entry.at());
+      return true;
+    } catch (DateTimeParseException e) {
+      return false;
+    }
   }
 
   /**

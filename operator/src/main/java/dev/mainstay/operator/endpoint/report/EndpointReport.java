@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +64,7 @@ public record EndpointReport(
   public static EndpointReport of(
       String endpoint, EndpointView view, List<Failover> history, Instant now) {
     Map<String, Set<String>> kernels = view.holders(now).kernels();
-    return new EndpointReport(
-        endpoint,
+    List<Address> addresses =
         new TreeMap<>(view.addresses())
             .entrySet().stream()
                 .map(
@@ -75,12 +75,20 @@ public record EndpointReport(
                             view.nodes(),
                             kernels.getOrDefault(e.getKey(), Set.of()),
                             now))
-                .toList(),
+                .toList();
+    Set<String> routed =
+        addresses.stream()
+            .filter(Address::routed)
+            .map(Address::address)
+            .collect(Collectors.toSet());
+    return new EndpointReport(
+        endpoint,
+        addresses,
         new TreeMap<>(view.nodes())
             .values().stream()
                 .map(s -> new Node(s.node(), s.fresh(now).orElse(null), s.seen()))
                 .toList(),
-        Move.timeline(history, view.transitions()));
+        Move.timeline(history, view.transitions(), routed));
   }
 
   /** Whether this replica has not asked an address lately, so that its state is not known. */

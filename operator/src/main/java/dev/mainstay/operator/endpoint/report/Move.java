@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,20 +30,22 @@ public record Move(
   /**
    * The history of the resource, and what this replica has seen in addition, for example while the
    * API was down. Newest first.
+   *
+   * @param routed addresses that all nodes announce by BGP, so that no node takes them over
    */
-  static List<Move> timeline(List<Failover> history, List<Transition> seen) {
+  static List<Move> timeline(List<Failover> history, List<Transition> seen, Set<String> routed) {
     return Stream.concat(
-            history.stream().map(Move::of),
+            history.stream().map(entry -> of(entry, routed.contains(entry.address()))),
             seen.stream().filter(t -> !FailoverHistory.contains(history, t)).map(Move::of))
         .sorted(NEWEST_FIRST)
         .toList();
   }
 
-  private static Move of(Failover entry) {
+  private static Move of(Failover entry, boolean routed) {
     return new Move(
         Instant.parse(entry.at()),
         entry.address(),
-        nodes(entry.from(), entry.to()),
+        routed ? entry.from() + " withdrew" : nodes(entry.from(), entry.to()),
         entry.outageMillis(),
         "%s (%s)".formatted(entry.kind(), entry.cause()),
         entry.kind() == Kind.Switchover);

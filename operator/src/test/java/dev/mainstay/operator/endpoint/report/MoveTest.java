@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,18 +23,7 @@ class MoveTest {
   @Test
   void resourceGivesOutageAndCauseOfMoveThatItKnows() {
     // Given
-    var history =
-        List.of(
-            new Failover(
-                VIP,
-                "cp-1",
-                "cp-2",
-                AT.toString(),
-                140,
-                "140ms",
-                Kind.Failover,
-                "NodeSilent",
-                null));
+    var history = List.of(failover(AT.toString()));
     var seen =
         List.of(
             new Transition(VIP, "cp-1", "cp-2", AT.plusMillis(200), 0, 0, "cp-2"),
@@ -39,7 +31,7 @@ class MoveTest {
             new Transition(VIP, "cp-2", "cp-1", AT.plusSeconds(60), 250, 9, "cp-3"));
 
     // When
-    List<Move> moves = Move.timeline(history, seen);
+    List<Move> moves = Move.timeline(history, seen, Set.of());
 
     // Then
     assertThat(moves)
@@ -57,6 +49,31 @@ class MoveTest {
     var seen = List.of(new Transition(VIP, "cp-1", "cp-2", AT, 250, 9, observer));
 
     // Then
-    assertThat(Move.timeline(List.of(), seen).getFirst().outageMillis()).isEqualTo(outage);
+    assertThat(Move.timeline(List.of(), seen, Set.of()).getFirst().outageMillis())
+        .isEqualTo(outage);
+  }
+
+  @Test
+  void withBgpNoNodeTakesOver() {
+    assertThat(Move.timeline(List.of(failover(AT.toString())), List.of(), Set.of(VIP)))
+        .extracting(Move::nodes)
+        .containsExactly("cp-1 withdrew");
+  }
+
+  @Test
+  void entryWithDamagedTimeIsLeftOut() {
+    // Given
+    var status =
+        new FailoverStatus(2L, null, List.of(failover("yesterday"), failover(AT.toString())), null);
+
+    // When
+    List<Move> moves = Move.timeline(FailoverHistory.entries(status), List.of(), Set.of());
+
+    // Then
+    assertThat(moves).extracting(Move::at).containsExactly(AT);
+  }
+
+  private static Failover failover(String at) {
+    return new Failover(VIP, "cp-1", "cp-2", at, 140, "140ms", Kind.Failover, "NodeSilent", null);
   }
 }
