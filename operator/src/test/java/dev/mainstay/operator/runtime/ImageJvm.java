@@ -38,7 +38,8 @@ public final class ImageJvm {
     }
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of(options.group(1).replace("\\\n", " ").strip().split("\\s+")));
+    String line = options.group(1).replace("\\\n", " ").replace("=/app/", "=images/");
+    command.addAll(List.of(line.strip().split("\\s+")));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(Arrays.asList(arguments));
     return new ProcessBuilder(command).redirectErrorStream(true).start();
