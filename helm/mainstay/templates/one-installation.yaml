@@ -25,12 +25,17 @@ spec:
       resources: [clusterrolebindings, rolebindings]
       resourceNames: [mainstay, mainstay-apiserver, mainstay-endpoint]
       scope: "*"
+    objectSelector:
+      matchLabels: {app.kubernetes.io/name: mainstay}
+  variables:
+  - name: before
+    expression: oldObject.subjects.filter(s, s.kind == 'ServiceAccount' && s.name == 'mainstay')
+  - name: after
+    expression: object.subjects.filter(s, s.kind == 'ServiceAccount' && s.name == 'mainstay')
   validations:
-  - expression: >-
-      !object.subjects.exists(s, s.kind == 'ServiceAccount' && s.name == 'mainstay'
-      && s.namespace != oldObject.subjects[0].namespace)
+  - expression: size(variables.before) == 0 || variables.after.all(s, s in variables.before)
     messageExpression: >-
-      'Mainstay is installed in namespace ' + oldObject.subjects[0].namespace
+      'Mainstay is installed in namespace ' + variables.before[0].namespace
       + ' already, and a cluster can have only one. Upgrade that one, or remove it first.'
     message: Mainstay is installed in another namespace already, and a cluster can have only one.
 ---
