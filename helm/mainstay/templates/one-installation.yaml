@@ -3,7 +3,7 @@
 {{- if .Capabilities.APIVersions.Has "mainstay.dev/v1alpha1" }}
 {{- $binding := lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "mainstay" }}
 {{- range ($binding | default dict).subjects }}
-{{- if ne .namespace $.Release.Namespace }}
+{{- if and (eq .kind "ServiceAccount") (eq .name "mainstay") (ne .namespace $.Release.Namespace) }}
 {{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Upgrade that one, or remove it first: helm uninstall mainstay --namespace %s" .namespace .namespace) }}
 {{- end }}
 {{- end }}
