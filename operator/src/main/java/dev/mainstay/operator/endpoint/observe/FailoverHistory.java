@@ -234,8 +234,7 @@ public final class FailoverHistory {
   private static @Nullable Integer independentOutage(
       List<Transition> move, @Nullable String from, String to) {
     return move.stream()
-        .filter(t -> !t.observer().equals(from) && !t.observer().equals(to))
-        .flatMap(t -> Stream.ofNullable(t.outageMillis()))
+        .flatMap(t -> Stream.ofNullable(t.independentOutageMillis(from, to)))
         .map(millis -> Math.min(millis, 86_400_000))
         .max(Comparator.naturalOrder())
         .orElse(null);

@@ -25,7 +25,12 @@ public record Transition(
     String observer) {
   /** The outage; null for a replica on the old or the new holder, which its own kernel answers. */
   public @Nullable Integer independentOutageMillis() {
-    return observer.equals(from) || observer.equals(to) ? null : outageMillis;
+    return independentOutageMillis(from, to);
+  }
+
+  /** The same if other replicas know better between which nodes the address moved. */
+  @Nullable Integer independentOutageMillis(@Nullable String oldHolder, String newHolder) {
+    return observer.equals(oldHolder) || observer.equals(newHolder) ? null : outageMillis;
   }
 
   /** When the address answered again. */
