@@ -13,6 +13,8 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.TopologyView.Leader;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EtcdReason;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -87,9 +89,12 @@ public final class EtcdMetrics {
         registry,
         "quorum.available",
         "a quorum is shown by a fresh observation",
-        "QuorumAvailable");
+        ConditionType.QUORUM_AVAILABLE);
     metrics.flag(
-        registry, "disruption.allowed", "any one node may be taken down", "DisruptionAllowed");
+        registry,
+        "disruption.allowed",
+        "any one node may be taken down",
+        ConditionType.DISRUPTION_ALLOWED);
     Gauge.builder("mainstay.etcd.corrupt", metrics::corrupt)
         .description("1 while etcd holds the alarm CORRUPT, which also stops writes of the status")
         .register(registry);
@@ -139,27 +144,27 @@ public final class EtcdMetrics {
   }
 
   /** 1 if the condition is True, 0 if False, NaN if Unknown. */
-  private void flag(MeterRegistry registry, String name, String what, String condition) {
+  private void flag(MeterRegistry registry, String name, String what, ConditionType condition) {
     Gauge.builder("mainstay.etcd." + name, () -> condition(condition))
         .description("1 if " + what + ", 0 if not; not a number while it is not known")
         .register(registry);
   }
 
-  private double condition(String type) {
+  private double condition(ConditionType type) {
     return known(type).map(c -> c.status().equals("True") ? 1.0 : 0.0).orElse(Double.NaN);
   }
 
   private double corrupt() {
-    return known("AlarmsClear")
-        .map(c -> c.reason().equals("Corrupt") ? 1.0 : 0.0)
+    return known(ConditionType.ALARMS_CLEAR)
+        .map(c -> c.reason().equals(EtcdReason.CORRUPT.text()) ? 1.0 : 0.0)
         .orElse(Double.NaN);
   }
 
   /** The condition as this replica sees it; empty if it is Unknown. */
-  private Optional<Condition> known(String type) {
+  private Optional<Condition> known(ConditionType type) {
     return Stream.ofNullable(status().conditions())
         .flatMap(List::stream)
-        .filter(c -> c.type().equals(type) && !c.status().equals("Unknown"))
+        .filter(c -> c.type().equals(type.text()) && !c.status().equals("Unknown"))
         .findFirst();
   }
 
