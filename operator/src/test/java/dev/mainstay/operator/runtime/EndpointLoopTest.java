@@ -7,6 +7,7 @@ import static dev.mainstay.operator.runtime.OperatorLoop.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.operator.training.Refusal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,30 @@ class EndpointLoopTest {
     assertThat(endpoint().at("/status/holder").asText()).isEqualTo("cp-1");
     assertThat(endpoint().at("/metadata/finalizers")).isEmpty();
     assertThat(loop.events()).contains("Normal ControlPlaneEndpoint RolledOut");
+  }
+
+  @Test
+  void failoverHistoryIsKnownAfterRestartWithoutApiServer() {
+    // Given
+    loop.objects()
+        .patch(
+            ENDPOINTS,
+            "main",
+            """
+            {"status": {"failover": {"total": 1, "history": [{
+              "address": "192.0.2.100", "from": "cp-2", "to": "cp-1", "at": "2026-01-01T10:00:00Z",
+              "outageMillis": 260, "outage": "260ms", "kind": "Failover", "cause": "NodeLost"}]}}}
+            """);
+
+    // When
+    loop.start();
+
+    // Then
+    loop.eventually(
+        () ->
+            assertThat(loop.keptTargets().history("main"))
+                .extracting(Failover::outageMillis)
+                .containsExactly(260));
   }
 
   @ParameterizedTest(name = "of {0}")

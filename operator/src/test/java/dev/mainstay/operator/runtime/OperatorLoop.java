@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;
@@ -22,9 +23,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * The whole operator, as its process starts it, beside a cluster of fakes with one
  * ControlPlaneEndpoint and one EtcdTopology, both named {@code main}.
  *
- * <p>Tests see only what the API server has. This class alone knows how the operator is started, so
- * a refactoring changes this class and no test. What it cannot show: schema, defaulting, RBAC,
- * field ownership, garbage collection, a kubelet, VRRP.
+ * <p>Tests see only what the API server has, and what a restart would find. This class alone knows
+ * how the operator is started, so a refactoring changes this class and no test. What it cannot
+ * show: schema, defaulting, RBAC, field ownership, garbage collection, a kubelet, VRRP.
  */
 final class OperatorLoop implements AutoCloseable {
   static final String ENDPOINTS = "/apis/mainstay.dev/v1alpha1/controlplaneendpoints";
@@ -42,6 +43,7 @@ final class OperatorLoop implements AutoCloseable {
 
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();
+  private final Settings settings;
   private final Main operator;
   private final Thread thread;
 
@@ -57,7 +59,8 @@ final class OperatorLoop implements AutoCloseable {
             .withMasterUrl("https://127.0.0.1:" + environment.get("KUBERNETES_SERVICE_PORT") + "/")
             .withCaCertFile(environment.get("KUBERNETES_CERTS_CA_FILE"))
             .build();
-    operator = new Main(Settings.from(environment), () -> api);
+    settings = Settings.from(environment);
+    operator = new Main(settings, () -> api);
     thread = new Thread(this::run, "operator");
   }
 
@@ -85,6 +88,13 @@ final class OperatorLoop implements AutoCloseable {
   /** What the API server has; a test writes there as a user would. */
   ObjectStore objects() {
     return cluster.objects();
+  }
+
+  /** What a replica would know if it started now, without an API server. */
+  Targets keptTargets() {
+    var kept = new Targets(settings.stateDir(), new ObjectMapper().findAndRegisterModules());
+    var _ = kept.load();
+    return kept;
   }
 
   /** See {@link StandInCluster#refuse}. */
