@@ -172,7 +172,7 @@ public final class BenchmarksPage {
     }
     text.append(
         "\nPercentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.\n");
-    return text.append(table.lateness()).toString();
+    return text.append(table.reports()).append(table.lateness()).toString();
   }
 
   private static List<FaultTableRow> rows(FaultTable table, Scenario scenario) {

@@ -81,6 +81,11 @@ public record FaultRun(
     return latenessMs > LATE_MILLIS;
   }
 
+  /** Returns whether the resource reported the probe's outage to within 20 % or 50 ms. */
+  boolean reportedWell() {
+    return reportedMs != null && Math.abs(reportedMs - outageMs) <= Math.max(50, outageMs / 5);
+  }
+
   /** Repeats the run while the probe is late, and returns the last run. */
   public static FaultRun punctual(Supplier<FaultRun> measure) {
     FaultRun run = measure.get();

@@ -1,10 +1,12 @@
 package dev.mainstay.e2e.bench.result;
 
+import dev.mainstay.e2e.bench.fault.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** All measured rows, in the order of measuring. Immutable. */
 public record FaultTable(List<FaultTableRow> rows) {
@@ -80,8 +82,37 @@ public record FaultTable(List<FaultTableRow> rows) {
     text.append(
         "Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.\n"
             + "Disturbed: from the first failed attempt to the first good one after the last failure.\n");
-    text.append(lateness());
-    return text.toString();
+    return text.append(reports()).append(lateness()).toString();
+  }
+
+  /** Says for Mainstay's node kills how well the resource reported each outage. */
+  String reports() {
+    return rows.stream()
+        .filter(row -> row.key().filter(FaultTable::isReported).isPresent())
+        .map(FaultTable::reports)
+        .collect(Collectors.joining());
+  }
+
+  private static String reports(FaultTableRow row) {
+    List<String> misses =
+        row.samples().stream()
+            .filter(run -> !run.reportedWell())
+            .map(
+                run ->
+                    run.reportedMs() == null
+                        ? "%d ms was not reported".formatted(run.outageMs())
+                        : "%d ms was reported as %d".formatted(run.outageMs(), run.reportedMs()))
+            .toList();
+    return "%s: %d of %d node kills were reported within 20 %% or 50 ms of the probe%s.\n"
+        .formatted(
+            row.profile(),
+            row.runs() - misses.size(),
+            row.runs(),
+            misses.isEmpty() ? "" : "; " + String.join(", ", misses));
+  }
+
+  private static boolean isReported(RowKey key) {
+    return key.system().mainstay() && key.scenario() == Scenario.NODE_KILL;
   }
 
   /** Says in how many runs the probe was late, and which late runs were repeated. */

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultTableTest {
   @Test
@@ -62,8 +64,31 @@ class FaultTableTest {
             kube-vip-manifest tuned         node-kill            1      1000     400     200   8100 ms   8100 ms   8100 ms       8140 ms  -
             Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
             Disturbed: from the first failed attempt to the first good one after the last failure.
+            Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe; 420 ms was not reported.
             In 1 run the probe was late by more than 50 ms. Where the address moves and time is the result, such a run was repeated, and kept only after 3 attempts; elsewhere it counts as it is.
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          PROBE | REPORTED | END OF THE LINE
+          180   | 130      | of the probe.
+          180   | 129      | 180 ms was reported as 129.
+          180   | 231      | 180 ms was reported as 231.
+          1000  | 1200     | of the probe.
+          1000  | 799      | 1000 ms was reported as 799.
+          """)
+  void textNamesEachReportOutsideItsLimit(long probe, long reported, String end) {
+    // Given
+    FaultTable table =
+        FaultTable.EMPTY.with(BALANCED_KILL, "Balanced", HERE, run(9, probe, 5, reported, 60));
+
+    // When, Then
+    assertThat(table.reports()).endsWith(end + "\n");
   }
 
   @Test
