@@ -29,7 +29,7 @@ final class VipWatch {
    * Time between two touches. A connection that is not there by then is missing. So an outage is
    * noticed if it lasts for two of these intervals, and its start is known to one.
    */
-  static final Duration AT_REST = Duration.ofMillis(40);
+  static final Duration AT_REST = Duration.ofMillis(25);
 
   /** The same for a replica whose measurements count only without others; see {@link Viewpoint}. */
   static final Duration AT_REST_WITHOUT_NEED = Duration.ofMillis(250);
@@ -38,6 +38,9 @@ final class VipWatch {
   static final Duration QUESTION_AT_REST = Duration.ofSeconds(1);
 
   static final Duration CLOSELY = Duration.ofMillis(25);
+
+  /** Time between two questions while an outage is brief, so that its end is exact (ADR 0054). */
+  static final Duration IN_BRIEF_OUTAGE = Duration.ofMillis(10);
 
   /** Time without a failed attempt or a new holder after which the watch is at rest again. */
   static final Duration STEADY = Duration.ofSeconds(2);
@@ -105,6 +108,10 @@ final class VipWatch {
   private long next;
   private long asked;
   private long closelyUntil;
+
+  /** An outage that begins after the last good attempt is brief until then. */
+  private long briefUntil;
+
   private volatile AddressView view = new AddressView(null, false, null, null);
 
   /**
@@ -128,6 +135,7 @@ final class VipWatch {
     this.next = now;
     this.newest = now - 1;
     this.closelyUntil = now + STEADY.toNanos();
+    this.briefUntil = now;
   }
 
   AddressView view() {
@@ -149,6 +157,9 @@ final class VipWatch {
     long due = next;
     next = now + CLOSELY.toNanos();
     takeAnswers(now);
+    if (inBriefOutage(now)) {
+      next = now + IN_BRIEF_OUTAGE.toNanos();
+    }
     Optional<String> holder = tracker.holder();
     if (holder.isPresent() && atRest(now)) {
       Viewpoint from = viewpoint.get();
@@ -185,6 +196,10 @@ final class VipWatch {
     return questions.isEmpty() && doubtful == null && now - closelyUntil >= 0;
   }
 
+  private boolean inBriefOutage(long now) {
+    return (doubtful != null || tracker.downSince().isPresent()) && now - briefUntil < 0;
+  }
+
   private void takeAnswers(long now) {
     while (!questions.isEmpty() && questions.element().answer().isDone()) {
       Attempt attempt = questions.remove().attempt();
@@ -213,6 +228,9 @@ final class VipWatch {
     boolean firstAnswer = attempt.good() && tracker.holder().isEmpty();
     boolean followsLate = before != null && before.late();
     Optional<Transition> transition = tracker.accept(followsLate ? attempt.asLate() : attempt);
+    if (attempt.good()) {
+      briefUntil = attempt.startedNanos() + BRIEF.toNanos();
+    }
     if (!attempt.good() || transition.isPresent()) {
       closelyUntil = now + STEADY.toNanos();
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VipWatchTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -44,6 +45,43 @@ class VipWatchTest {
     assertThat(vip.seen.getFirst().outageMillis())
         .as("seed %d", seed)
         .isBetween(outage - 50, outage + 50);
+  }
+
+  /** Half the time between two touches, and half the time between two questions. */
+  @RepeatedTest(500)
+  void briefOutageThatTouchFindsIsMeasuredWithinEighteenMilliseconds() {
+    // Given
+    vip.refuses = random.nextBoolean();
+    vip.pass(MINUTE.plusMillis(100).plus(upTo(800))); // between two questions
+    int outage = random.nextInt(100, 900);
+
+    // When
+    vip.nobody();
+    vip.pass(Duration.ofMillis(outage));
+    vip.holder("b");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).as("seed %d", seed).hasSize(1);
+    assertThat(vip.seen.getFirst().outageMillis())
+        .as("seed %d", seed)
+        .isBetween(outage - 18, outage + 18);
+  }
+
+  @ParameterizedTest(name = "after {0} ms with answers")
+  @ValueSource(longs = {0, 60_500})
+  void longOutageIsAskedFortyTimesInASecond(long answering) {
+    // Given
+    vip.pass(Duration.ofMillis(answering));
+    vip.nobody();
+    vip.pass(Duration.ofSeconds(1));
+    int before = vip.questions;
+
+    // When
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.questions - before).isEqualTo(60 * 40);
   }
 
   @ParameterizedTest
@@ -166,22 +204,22 @@ class VipWatchTest {
           """
           CONNECTION TAKES MS, MORE QUESTIONS
           1,                   0
-          39,                  0
-          41,                  1
+          24,                  0
+          26,                  1
           """)
   void lateConnectionLeadsToOneQuestion(long late, int more) {
     // Given
-    vip.pass(MINUTE);
+    vip.pass(MINUTE.plusMillis(300)); // between two questions
     int before = vip.questions;
 
     // When
     vip.delay = () -> Duration.ofMillis(late);
     vip.pass(VipWatch.AT_REST);
     vip.delay = () -> Duration.ofMillis(1);
-    vip.pass(MINUTE.minus(VipWatch.AT_REST));
+    vip.pass(Duration.ofMillis(500));
 
     // Then
-    assertThat(vip.questions - before).isEqualTo(60 + more);
+    assertThat(vip.questions - before).isEqualTo(more);
   }
 
   @ParameterizedTest
@@ -190,12 +228,12 @@ class VipWatchTest {
       textBlock =
           """
           HOLDER, SUCCESSORS, QUESTIONS OF C IN A MINUTE, TOUCHES
-          a,      a b c,      60,                         1440
+          a,      a b c,      60,                         2340
           a,      a c b,      60,                         180
-          a,      a c,        60,                         1440
+          a,      a c,        60,                         2340
           b,      c b a,      60,                         180
           c,      a b c,      60,                         0
-          a,      '',         60,                         1440
+          a,      '',         60,                         2340
           """)
   void replicaWhoseMeasurementsDoNotCountTouchesRarely(
       String holder, String successors, int questions, int touches) {
