@@ -103,8 +103,9 @@ public record FaultTable(List<FaultTableRow> rows) {
                         ? "%d ms was not reported".formatted(run.outageMs())
                         : "%d ms was reported as %d".formatted(run.outageMs(), run.reportedMs()))
             .toList();
-    return "%s: %d of %d node kills were reported within 20 %% or 50 ms of the probe%s.\n"
+    return "%s %s: %d of %d node kills were reported within 20 %% or 50 ms of the probe%s.\n"
         .formatted(
+            row.provider(),
             row.profile(),
             row.runs() - misses.size(),
             row.runs(),
@@ -112,7 +113,7 @@ public record FaultTable(List<FaultTableRow> rows) {
   }
 
   private static boolean isReported(RowKey key) {
-    return key.system().mainstay() && key.scenario() == Scenario.NODE_KILL;
+    return key.system().reportsOutages() && key.scenario() == Scenario.NODE_KILL;
   }
 
   /** Says in how many runs the probe was late, and which late runs were repeated. */

@@ -96,6 +96,11 @@ public enum MeasuredSystem {
     return this == MAINSTAY_BALANCED || this == MAINSTAY_FAST;
   }
 
+  /** Whether its resource shows the outage of a failover. With BGP, no address moves. */
+  public boolean reportsOutages() {
+    return mainstay() || this == MAINSTAY_KUBE_VIP;
+  }
+
   public static String labels() {
     return Arrays.stream(values()).map(MeasuredSystem::label).collect(Collectors.joining(", "));
   }

@@ -56,6 +56,7 @@ class BenchmarksPageTest {
             "Machine: 2 cores, 24000 MiB memory, kernel 6.18; runs from 2026-11-21T10:00:00Z to"
                 + " 2026-11-21T10:00:40Z.")
         .contains("Image node:dev: `0123456789ab`.")
+        .contains("Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe")
         .doesNotContain("HAProxy in the path");
   }
 
