@@ -20,7 +20,7 @@ public final class OpenPort {
 
   /**
    * Connections for each source address. That is enough for an operator replica, which opens at
-   * most 40 a second and gets each answer within milliseconds.
+   * most 100 a second and gets each answer within milliseconds.
    */
   public static final int FOR_EACH_SOURCE = 10;
 

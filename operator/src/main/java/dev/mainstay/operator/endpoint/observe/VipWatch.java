@@ -5,13 +5,14 @@ import dev.mainstay.operator.endpoint.observe.OutageTracker.Attempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when and how one virtual IP is asked for its holder, and which answers count (ADR 0046).
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class VipWatch {
   /**
-   * Time between two touches. A connection that is not there by then is missing. So an outage is
-   * noticed if it lasts for two of these intervals, and its start is known to one.
+   * Time between two touches. A connection that is not there by then is missing. So the start of an
+   * outage is known to one of these intervals.
    */
   static final Duration AT_REST = Duration.ofMillis(25);
 
@@ -47,6 +48,9 @@ final class VipWatch {
 
   /** An attempt that starts so long after its time shows that the process stood still. */
   private static final Duration LATE = Duration.ofMillis(10);
+
+  /** Attempts must fail for this long to be an outage. */
+  private static final Duration SHORTEST_OUTAGE = Duration.ofMillis(40);
 
   /** An outage that lasts longer is told before it ends. */
   private static final Duration BRIEF = Duration.ofSeconds(1);
@@ -96,8 +100,8 @@ final class VipWatch {
    */
   private final Queue<Question> questions = new ArrayDeque<>();
 
-  /** A failed attempt after a good one. It counts if the next one fails as well. */
-  private @Nullable Attempt doubtful;
+  /** Failed attempts after a good one. They count if more fail; see {@link #accept}. */
+  private final List<Attempt> doubtful = new ArrayList<>();
 
   /** Start of the newest connection whose answer was taken. */
   private long newest;
@@ -157,10 +161,10 @@ final class VipWatch {
     long due = next;
     next = now + CLOSELY.toNanos();
     takeAnswers(now);
-    if (inBriefOutage(now)) {
+    Optional<String> holder = tracker.holder();
+    if (inBriefOutage(now) && holder.filter(viewpoint.get()::counts).isPresent()) {
       next = now + IN_BRIEF_OUTAGE.toNanos();
     }
-    Optional<String> holder = tracker.holder();
     if (holder.isPresent() && atRest(now)) {
       Viewpoint from = viewpoint.get();
       if (from.self().equals(holder.get())) {
@@ -193,11 +197,11 @@ final class VipWatch {
   }
 
   private boolean atRest(long now) {
-    return questions.isEmpty() && doubtful == null && now - closelyUntil >= 0;
+    return questions.isEmpty() && doubtful.isEmpty() && now - closelyUntil >= 0;
   }
 
   private boolean inBriefOutage(long now) {
-    return (doubtful != null || tracker.downSince().isPresent()) && now - briefUntil < 0;
+    return (!doubtful.isEmpty() || tracker.downSince().isPresent()) && now - briefUntil < 0;
   }
 
   private void takeAnswers(long now) {
@@ -212,21 +216,23 @@ final class VipWatch {
   }
 
   /**
-   * A single attempt also fails when a HAProxy is replaced, when the address moves as planned, and
-   * on a busy machine. That is no outage.
+   * Attempts also fail for a moment when a HAProxy is replaced, when the address moves as planned,
+   * and on a busy machine. That is no outage.
    */
   private void accept(Attempt attempt, long now) {
-    Attempt before = doubtful;
-    doubtful = null;
     if (!attempt.good() && tracker.downSince().isEmpty()) {
-      if (before == null) {
-        doubtful = attempt;
+      Attempt first = doubtful.isEmpty() ? attempt : doubtful.getFirst();
+      if (attempt.startedNanos() - first.startedNanos() < SHORTEST_OUTAGE.toNanos()) {
+        doubtful.add(attempt);
         return;
       }
-      var _ = tracker.accept(before);
+      for (Attempt failed : doubtful) {
+        var _ = tracker.accept(failed);
+      }
     }
+    boolean followsLate = !doubtful.isEmpty() && doubtful.getFirst().late();
+    doubtful.clear();
     boolean firstAnswer = attempt.good() && tracker.holder().isEmpty();
-    boolean followsLate = before != null && before.late();
     Optional<Transition> transition = tracker.accept(followsLate ? attempt.asLate() : attempt);
     if (attempt.good()) {
       briefUntil = attempt.startedNanos() + BRIEF.toNanos();

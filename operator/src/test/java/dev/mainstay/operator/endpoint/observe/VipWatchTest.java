@@ -172,6 +172,52 @@ class VipWatchTest {
     assertThat(vip.seen.getFirst().outageMillis()).as("seed %d", seed).isZero();
   }
 
+  /** At rest, or soon after an outage, when the questions are closest together. */
+  @RepeatedTest(500)
+  void gapOfLessThanFortyMillisecondsIsNoOutage() {
+    // Given
+    vip.refuses = random.nextBoolean();
+    vip.pass(MINUTE.plus(upTo(1000)));
+    vip.nobody();
+    vip.pass(Duration.ofMillis(200));
+    vip.holder("b");
+    vip.pass(Duration.ofMillis(30).plus(upTo(random.nextBoolean() ? 500 : 10_000)));
+
+    // When
+    vip.nobody();
+    vip.pass(upTo(40));
+    vip.holder("b");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).as("seed %d", seed).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          SUCCESSORS, QUESTIONS OF C IN 200 MS
+          a b c,      20
+          a c b,      8
+          """)
+  void replicaThatTakesOverIsSparedTheClosestQuestions(String successors, int questions) {
+    // Given
+    vip.successors = List.of(successors.split(" "));
+    vip.refuses = true;
+    vip.pass(MINUTE.plusMillis(300));
+    vip.nobody();
+    vip.pass(Duration.ofMillis(600));
+    int before = vip.questions;
+
+    // When
+    vip.pass(Duration.ofMillis(200));
+
+    // Then
+    assertThat(vip.questions - before).isEqualTo(questions);
+  }
+
   /** After two seconds, the conditions would say that the address was not probed. */
   @RepeatedTest(20)
   void viewOfReplicaOnHolderIsRecent() {
