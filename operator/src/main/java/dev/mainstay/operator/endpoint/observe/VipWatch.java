@@ -100,7 +100,7 @@ final class VipWatch {
    */
   private final Queue<Question> questions = new ArrayDeque<>();
 
-  /** Failed attempts after a good one. They count if more fail; see {@link #accept}. */
+  /** Failed attempts after a good one. They count if more fail; see {@link #confirmsOutage}. */
   private final List<Attempt> doubtful = new ArrayList<>();
 
   /** Start of the newest connection whose answer was taken. */
@@ -220,15 +220,13 @@ final class VipWatch {
    * and on a busy machine. That is no outage.
    */
   private void accept(Attempt attempt, long now) {
-    if (!attempt.good() && tracker.downSince().isEmpty()) {
-      Attempt first = doubtful.isEmpty() ? attempt : doubtful.getFirst();
-      if (attempt.startedNanos() - first.startedNanos() < SHORTEST_OUTAGE.toNanos()) {
-        doubtful.add(attempt);
-        return;
-      }
+    if (confirmsOutage(attempt)) {
       for (Attempt failed : doubtful) {
         var _ = tracker.accept(failed);
       }
+    } else if (!attempt.good() && tracker.downSince().isEmpty()) {
+      doubtful.add(attempt);
+      return;
     }
     boolean followsLate = !doubtful.isEmpty() && doubtful.getFirst().late();
     doubtful.clear();
@@ -256,5 +254,16 @@ final class VipWatch {
       onNews.run();
     }
     told = lasts;
+  }
+
+  /** A good attempt confirms it only if it comes too late to show that the failures were brief. */
+  private boolean confirmsOutage(Attempt attempt) {
+    if (doubtful.isEmpty()) {
+      return false;
+    }
+    long span = attempt.startedNanos() - doubtful.getFirst().startedNanos();
+    return attempt.good()
+        ? doubtful.size() > 1 && span >= SHORTEST_OUTAGE.plus(CLOSELY).toNanos()
+        : span >= SHORTEST_OUTAGE.toNanos();
   }
 }

@@ -139,6 +139,25 @@ class VipWatchTest {
         .doesNotContain(0);
   }
 
+  /** Two or three attempts have failed before the pause, which is not yet an outage. */
+  @ParameterizedTest(name = "pause of {0} ms, then {1} answers")
+  @CsvSource({"360, a", "360, b", "30, a", "30, b"})
+  void failuresBeforePauseOfProcessAreNotForgotten(long pause, String holder) {
+    // Given
+    vip.refuses = true;
+    vip.pass(MINUTE.plusMillis(300));
+
+    // When
+    vip.nobody();
+    vip.pass(Duration.ofMillis(40));
+    vip.standStill(Duration.ofMillis(pause));
+    vip.holder(holder);
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).hasSize(1).extracting(Transition::outageMillis).doesNotContain(0);
+  }
+
   @Test
   void moveWhileProcessStandsStillIsNotMeasured() {
     // Given
