@@ -106,7 +106,7 @@ class FailoverE2E {
       return false;
     }
     long longest = seen.longestOutageMillis();
-    long allowed = Math.max(50, longest / 5);
+    long allowed = OutageReport.allowedErrorMillis(longest);
     long more = longest - told.outageMillis();
     return -allowed <= more && more <= allowed + seen.medianMillis();
   }

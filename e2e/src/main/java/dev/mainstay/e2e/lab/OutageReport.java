@@ -121,6 +121,11 @@ public record OutageReport(
     return served.length == 0 ? 0 : served[served.length / 2];
   }
 
+  /** Returns by how much a resource may differ from an outage of the probe: 20 % or 50 ms. */
+  public static long allowedErrorMillis(long outageMillis) {
+    return Math.max(50, outageMillis / 5);
+  }
+
   /** Returns the number of failed attempts. */
   public int failed() {
     return failures.size();

@@ -83,7 +83,8 @@ public record FaultRun(
 
   /** Returns whether the resource reported the probe's outage to within 20 % or 50 ms. */
   boolean reportedWell() {
-    return reportedMs != null && Math.abs(reportedMs - outageMs) <= Math.max(50, outageMs / 5);
+    return reportedMs != null
+        && Math.abs(reportedMs - outageMs) <= OutageReport.allowedErrorMillis(outageMs);
   }
 
   /** Repeats the run while the probe is late, and returns the last run. */
