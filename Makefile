@@ -28,7 +28,7 @@ test: ## everything CI runs: set this machine up, build, unit tests, e2e in a re
 e2e-all: ## every e2e, also those that take minutes each: the whole fault suite; about two and a half hours
 	@bash $(LAB)/setup.sh all && bash $(LAB)/setup.sh etcd-previous && bash $(LAB)/setup.sh peers && bash $(LAB)/setup.sh browser && bash $(LAB)/previous.sh && bash $(LAB)/test.sh -De2e.left-out=
 
-verify: ## without a cluster, in about two minutes: format, static checks, unit tests
+verify: ## without a cluster, in about ten minutes on two cores: format, static checks, unit tests
 	@bash $(LAB)/run.sh ./mvnw -B -ntp verify -DskipITs
 
 demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; ends with both figures
