@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +91,17 @@ class FaultTableTest {
 
     // When, Then
     assertThat(table.reports()).endsWith(end + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MAINSTAY_KUBE_VIP, 1", "MAINSTAY_BGP, 0", "KUBE_VIP_TUNED, 0"})
+  void reportsAreCheckedOnlyWhereResourceShowsOutages(MeasuredSystem system, int lines) {
+    // Given
+    var key = new RowKey(system, Scenario.NODE_KILL);
+    FaultTable table = FaultTable.EMPTY.with(key, "any", HERE, run(9, 8000, 5, null, 60));
+
+    // When, Then
+    assertThat(table.reports()).hasLineCount(lines);
   }
 
   @Test

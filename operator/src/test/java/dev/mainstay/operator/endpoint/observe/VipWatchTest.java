@@ -191,6 +191,23 @@ class VipWatchTest {
     assertThat(vip.seen.getFirst().outageMillis()).as("seed %d", seed).isZero();
   }
 
+  /** Its next attempt comes 250 ms later, although the process did not stand still. */
+  @RepeatedTest(50)
+  void singleFailureOfReplicaThatTouchesRarelyIsNoOutage() {
+    // Given
+    vip.successors = List.of("a", "c", "b");
+    vip.pass(MINUTE.plus(upTo(1000)));
+
+    // When
+    vip.delay = () -> VipWatch.AT_REST_WITHOUT_NEED.plusMillis(1);
+    vip.pass(VipWatch.AT_REST_WITHOUT_NEED);
+    vip.delay = () -> Duration.ofMillis(1);
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).as("seed %d", seed).isEmpty();
+  }
+
   /** At rest, or soon after an outage, when the questions are closest together. */
   @RepeatedTest(500)
   void gapOfLessThanFortyMillisecondsIsNoOutage() {
