@@ -11,7 +11,7 @@ operator:
   logLevel: INFO
   resources:
     requests:
-      # Far more than it uses. On a busy node its probes would otherwise wait for the CPU (ADR 0051).
+      # Far more than it uses. On a busy node its probes would otherwise wait for the CPU.
       cpu: 200m
       memory: 128Mi
     limits:

@@ -7,7 +7,8 @@
 # Nodes), never over 96. It gives memory back after one full collection, not after several.
 # MarkSweepDeadRatio and SoftRefLRUPolicyMSPerMB: such a collection leaves no garbage and no caches of reflection.
 # ArchiveRelocationMode=0: the AOT cache is mapped where it was written for. Anywhere else the JVM changes
-# nearly all of its pages, which costs 22 MiB and more (ADR 0035).
+# nearly all of its pages, which costs 22 MiB and more. A new JDK may drop this diagnostic option; the
+# build then fails.
 # Compact headers: an eighth less of it. C1: less code, and compiled sooner; a reconciler has no hot
 # loop for C2. Most methods run once a second or less. With the default threshold the JVM would interpret
 # them for minutes, which takes more CPU. With 0.1 it takes least, but up to 30 MiB more memory than with
@@ -16,7 +17,8 @@
 # Virtual threads are not preempted: with a carrier for each of two cores, reading two long lists
 # would hold up the probes. With eight, the kernel shares the cores out.
 # ReservedCodeCacheSize and SweeperThreshold: new compiled code must not start a full collection. A failover runs
-# new code, and the probes would stand still while they measure it (ADR 0051).
+# new code, and the probes would stand still while they measure it. With half the room, the JVM compiles
+# all the time. A collector without pauses would need more memory.
 # NmethodSweepActivity: the operator's own collections drop the compiled methods that nobody calls any more.
 # useNativeAccessorOnly: reflection would generate classes while the replica starts.
 # TrimNativeHeapInterval: the compiler leaves 5 MiB of free memory behind, and glibc would keep them.
@@ -71,6 +73,9 @@ COPY dataplane/mainstay-check.c /src/
 RUN gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-check /src/mainstay-check.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
+# The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are
+# made here and not by Maven. AppCDS stores no linked classes, and a run that ends early loads a quarter of them.
+# A native image would need reflection lists for Fabric8 and Jackson.
 FROM runtime AS training
 COPY lib /app/lib
 COPY mainstay-operator.jar /app/mainstay-operator.jar

@@ -1,4 +1,4 @@
-{{- /* Two operators would work against each other (ADR 0052). Helm can refuse the second one before it
+{{- /* Two operators would work against each other. Helm can refuse the second one before it
        changes anything. The first one has brought the CRDs. */}}
 {{- if .Capabilities.APIVersions.Has "mainstay.dev/v1alpha1" }}
 {{- $binding := lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "mainstay" }}

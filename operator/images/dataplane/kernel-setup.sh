@@ -14,7 +14,8 @@ echo 1 >/host/ipv4/conf/all/promote_secondaries \
 if [ ! -e "$setting" ]; then
   echo "this kernel has no net.ipv4.tcp_migrate_req (Linux 5.14): a replaced HAProxy may reset connections it has not accepted yet"
 elif [ "$(cat /host/ipv4/tcp_syncookies 2>/dev/null || echo 0)" = 0 ]; then
-  # The kernel may miscount the twin's queue and consider it full. Only SYN cookies keep it reachable then (ADR 0049).
+  # The kernel may miscount the twin's queue and consider it full. Only SYN cookies keep it reachable then.
+  # docs/ports.md#kernel-settings has the steps that show it.
   echo "net.ipv4.tcp_migrate_req is not safe without SYN cookies and stays $(cat "$setting"): set net.ipv4.tcp_syncookies to 1 on the node, or a replaced HAProxy may cost connections"
 elif [ "$(cat "$setting")" = 1 ]; then
   echo "net.ipv4.tcp_migrate_req is 1"

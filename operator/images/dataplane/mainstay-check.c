@@ -10,7 +10,7 @@
  * makes it when no node has a load balancer that works and this node's own API server answers.
  *
  * keepalived starts this once a second, unless it still runs. A new process costs more than everything that
- * is done here, so one run lasts five seconds while all is well (ADR 0050). It asks once a second, and in
+ * is done here, so one run lasts five seconds while all is well. It asks once a second, and in
  * between it waits on the open connections: the end of a load balancer closes them. When two looks in a
  * row differ from what keepalived knows, it ends at once.
  * A silent load balancer gets more looks while the node has too few processors for its work. It may just

@@ -42,7 +42,8 @@ final class Heap {
    * Creates it.
    *
    * @param clear drops what can be made again, which takes up to a second of CPU time
-   * @param calm whether the probes may stand still for a moment (ADR 0051)
+   * @param calm whether the probes may stand still for a moment, because no outage is being
+   *     measured
    */
   Heap(Runnable clear, BooleanSupplier calm) {
     this.clear = clear;

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** docs/etcd.md must explain every value that the status can have. */
+/** docs/etcd.md and docs/etcd-conditions.md must explain every value that the status can have. */
 class EtcdDocsTest {
   @Test
   void docsExplainEveryValueOfTheStatus() throws IOException {
     // Given
-    String page = Files.readString(Path.of("../docs/etcd.md"));
+    String pages =
+        Files.readString(Path.of("../docs/etcd.md"))
+            + Files.readString(Path.of("../docs/etcd-conditions.md"));
     Stream<Enum<?>> words =
         Stream.<Enum<?>[]>of(State.values(), Health.values(), ActionType.values(), Gate.values())
             .flatMap(Arrays::stream);
@@ -32,11 +34,13 @@ class EtcdDocsTest {
     List<String> missing =
         Stream.concat(
                 words.map(Enum::name), Arrays.stream(EtcdReason.values()).map(EtcdReason::text))
-            .filter(word -> !page.contains("| `" + word + "`"))
+            .filter(word -> !pages.contains("| `" + word + "`"))
             .toList();
 
     // Then
-    assertThat(missing).as("first column of a table in docs/etcd.md").isEmpty();
+    assertThat(missing)
+        .as("first column of a table in docs/etcd.md or docs/etcd-conditions.md")
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -59,9 +59,15 @@ class AlertMetricsTest {
   @Test
   void metricsInAlertsAndDocsExist() throws Exception {
     // Given
-    List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("../docs/etcd.md")));
-    lines.addAll(Files.readAllLines(Path.of("../docs/operations.md")));
-    lines.addAll(rules());
+    List<String> lines = new ArrayList<>(rules());
+    try (var pages = Files.newDirectoryStream(Path.of("../docs"), "*.md")) {
+      for (Path doc : pages) {
+        // These two pages also have names of the node agent. The next test checks metrics.md.
+        if (!doc.endsWith("metrics.md") && !doc.endsWith("agent.md")) {
+          lines.addAll(Files.readAllLines(doc));
+        }
+      }
+    }
     var used = new TreeSet<String>();
     for (String line : lines) {
       // Its labels are texts of conditions.

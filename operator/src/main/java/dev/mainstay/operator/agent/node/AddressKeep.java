@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers for the virtual IPs of a keepalived that has ended, until a kube-vip on any node has them
- * (ADR 0045).
+ * Answers for the virtual IPs of a keepalived that has ended, until a kube-vip on any node has
+ * them.
  */
 public final class AddressKeep {
   /** Longer than the agent needs to start again. */

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Asks the network who has a virtual IP, before keepalived starts with it (ADR 0033). */
+/**
+ * Asks the network who has a virtual IP, before keepalived starts with it. A node that cannot hear
+ * the holder would become a second one.
+ */
 public final class HolderCheck {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
   private static final int PAUSE_MILLIS = 200;

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Text for nftables. It sends connections to the API servers' port of a virtual IP to the load
- * balancers, which cannot listen on that port themselves (ADR 0036).
+ * balancers, which cannot listen on that port themselves.
  */
 public record RedirectTable(PortSlot slot) {
   public String name() {

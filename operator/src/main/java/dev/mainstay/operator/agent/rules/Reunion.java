@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Announces the virtual IPs of a holder again after its network was interrupted. Otherwise clients
- * could use the node that took over in between until their ARP entries expire (ADR 0029).
+ * could use the node that took over in between until their ARP entries expire.
  *
  * <p>The API servers are on the other nodes. So if one more answers, the network to its node works
  * again. Nothing is announced while nothing changes: when packets are lost in one direction only,

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * and namespace, so they need memory only for our own objects.
  */
 public final class Sources {
-  /** Reconciles that find nothing to do are the largest cost of leading (ADR 0050). */
+  /** Reconciles that find nothing to do are the largest cost of leading. */
   private static final Duration RESYNC = Duration.ofSeconds(30);
 
   private static final String OURS = Labels.NAME + "=" + Labels.MAINSTAY;

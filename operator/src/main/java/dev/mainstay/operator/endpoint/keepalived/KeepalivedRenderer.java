@@ -144,7 +144,7 @@ public final class KeepalivedRenderer {
           file.line(word("script_user root"));
           file.line(word("max_auto_priority -1"));
           // This only makes keepalived log that it was delayed, which can explain an unexpected
-          // move. Its real-time priority comes from the entrypoint (ADR 0030).
+          // move. Its real-time priority comes from the entrypoint.
           file.line(word("min_auto_priority_delay"), whole(timing.lateMillis() * 1000L));
           file.line(word("vrrp_version 3"));
           file.line(word("vrrp_garp_master_delay 1"));

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Virtual IPs that stay on their node while the nodes change from keepalived to kube-vip. In
- * between no program has them, and the agent of the last node answers for them (ADR 0045).
+ * between no program has them, and the agent of the last node answers for them.
  */
 final class Kept {
   private Kept() {}

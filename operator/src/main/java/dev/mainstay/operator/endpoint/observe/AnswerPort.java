@@ -37,7 +37,7 @@ final class AnswerPort implements VipWatch.Line {
    * kernel answers for it, as long as it listens.
    *
    * <p>The connection ends at once. If its reset came after that HAProxy has stopped, Linux would
-   * consider the queue of the other one full for ever (ADR 0049).
+   * consider the queue of the other one full for ever (docs/ports.md#kernel-settings).
    */
   @Override
   public boolean touch(Duration patience) {

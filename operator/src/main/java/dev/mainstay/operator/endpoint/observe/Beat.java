@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The moments in each second of the wall clock at which periodic work begins (ADR 0048).
+ * The moments in each second of the wall clock at which periodic work begins.
  *
  * <p>After a pause, the processor's caches are empty, and filling them costs more than the work. So
  * all work of a second is done together. Each step follows the one whose result it reads. If the

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * order of their start.
  *
  * <p>An outage began between the last good attempt and the first failed one, and ended between the
- * last failed one and the first good one. We take the middle of both gaps (ADR 0051). Not
- * thread-safe.
+ * last failed one and the first good one. We take the middle of both gaps. Not thread-safe.
  */
 public final class OutageTracker {
   /**

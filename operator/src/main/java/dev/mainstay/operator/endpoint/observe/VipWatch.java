@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Decides when and how one virtual IP is asked for its holder, and which answers count (ADR 0046).
+ * Decides when and how one virtual IP is asked for its holder, and which answers count. See
+ * docs/failover.md#how-an-outage-is-measured.
  *
  * <p>At rest it mostly touches the address: it opens a connection and asks nothing. That is cheap,
  * because only the holder's kernel has to answer. When an answer is missing or the holder changes,
@@ -40,7 +41,7 @@ final class VipWatch {
 
   static final Duration CLOSELY = Duration.ofMillis(25);
 
-  /** Time between two questions while an outage is brief, so that its end is exact (ADR 0054). */
+  /** Time between two questions while an outage is brief, so that its end is exact. */
   static final Duration IN_BRIEF_OUTAGE = Duration.ofMillis(10);
 
   /** Time without a failed attempt or a new holder after which the watch is at rest again. */

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A change from keepalived to kube-vip, or back (ADR 0045). Once it has begun, it comes before
- * every other roll-out: those wait for nodes that could take the addresses over, and in the middle
- * of the change there are none.
+ * A change from keepalived to kube-vip, or back (docs/endpoint.md#change-the-provider). Once it has
+ * begun, it comes before every other roll-out: those wait for nodes that could take the addresses
+ * over, and in the middle of the change there are none.
  */
 final class ProviderChange {
   private ProviderChange() {}

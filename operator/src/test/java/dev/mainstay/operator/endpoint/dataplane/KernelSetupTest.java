@@ -30,7 +30,7 @@ class KernelSetupTest {
     assertThat(setting).hasContent("1");
   }
 
-  /** Without SYN cookies, the other HAProxy might never accept a connection again (ADR 0049). */
+  /** Without SYN cookies, the other HAProxy might never accept a connection again. */
   @ParameterizedTest(name = "tcp_syncookies {0}: tcp_migrate_req {1}")
   @CsvSource({"0, 0", "1, 1", "2, 1"})
   void connectionsAreHandedOverOnlyWithSynCookies(String cookies, String migrates)

@@ -90,8 +90,8 @@ class LiveHaproxyTest {
   }
 
   /**
-   * The operator's replicas open 25 such connections a second (ADR 0046). The kernel keeps each one
-   * back for a second.
+   * The operator's replicas open 40 such connections a second. The kernel keeps each one back for a
+   * second.
    */
   @Test
   void connectionWithoutRequestDoesNotReachHaproxy() throws IOException {

@@ -87,7 +87,7 @@ class AnswerPortTest {
     assertThat(answer.holder()).isEmpty();
   }
 
-  /** A connection that outlives its HAProxy damages the queue of the other one (ADR 0049). */
+  /** A connection that outlives its HAProxy damages the queue of the other one. */
   @Test
   void touchLeavesNoConnectionOpen() throws IOException {
     try (var other = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {

@@ -54,7 +54,7 @@ public final class HaproxyRenderer {
 
   /**
    * Otherwise each new connection wakes all threads, and a connection without a request wakes one
-   * as well. The operator's replicas open many of those (ADR 0046).
+   * as well. The operator's replicas open many of those.
    */
   private static final Token FEW_WAKE_UPS = word("thread 1 defer-accept");
 

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** docs/operations.md must explain every reason that a resource can have. */
-class OperationsDocTest {
-  private static final Path DOC = Path.of("../docs/operations.md");
+/** docs/conditions.md must explain every reason that a resource can have. */
+class ConditionsDocTest {
+  private static final Path DOC = Path.of("../docs/conditions.md");
 
   @Test
   void docsExplainEveryReason() throws IOException {
@@ -18,7 +18,7 @@ class OperationsDocTest {
 
     // Then
     for (EndpointReason reason : EndpointReason.values()) {
-      assertThat(text).as("docs/operations.md").contains("`" + reason.text() + "`");
+      assertThat(text).as("docs/conditions.md").contains("`" + reason.text() + "`");
     }
   }
 }

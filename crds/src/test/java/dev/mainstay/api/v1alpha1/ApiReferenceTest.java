@@ -1,0 +1,44 @@
+package dev.mainstay.api.v1alpha1;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code docs/api.md} is a golden file. {@code -Dgolden.update=true} writes it again. */
+class ApiReferenceTest {
+  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+  private static final Path GENERATED = Path.of("target/classes/META-INF/fabric8");
+  private static final Path PAGE = Path.of("../docs/api.md");
+
+  @Test
+  void pageMatchesTheCrds() throws IOException {
+    // When
+    String text = ApiReference.page(crds());
+
+    // Then
+    if (Boolean.getBoolean("golden.update")) {
+      Files.writeString(PAGE, text);
+    }
+    assertThat(PAGE)
+        .as("run ./mvnw -pl crds test -Dgolden.update=true and review the diff")
+        .hasContent(text);
+  }
+
+  private static List<JsonNode> crds() throws IOException {
+    List<JsonNode> crds = new ArrayList<>();
+    for (Class<?> kind : CrdGoldenTest.kinds().toList()) {
+      Path file = GENERATED.resolve(CustomResource.getCRDName(kind) + "-v1.yml");
+      crds.add(YAML.readTree(file.toFile()));
+    }
+    return crds;
+  }
+}
