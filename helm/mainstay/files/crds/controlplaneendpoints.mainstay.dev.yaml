@@ -283,6 +283,7 @@ spec:
                       connectMillis: 500
                       idleSeconds: 3600
                       closeSeconds: 5
+                    description: Timeouts of a connection.
                     properties:
                       closeSeconds:
                         default: 5
@@ -312,6 +313,7 @@ spec:
                       maxLength: 63
                       pattern: "^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$"
                       type: string
+                    description: "Labels that a node must have, with exactly these values."
                     maxProperties: 8
                     minProperties: 1
                     type: object
@@ -403,27 +405,34 @@ spec:
                 maxLength: 16
                 type: string
               conditions:
+                description: docs/conditions.md explains them.
                 items:
                   properties:
                     lastTransitionTime:
+                      description: When status last changed.
                       maxLength: 40
                       minLength: 1
                       type: string
                     message:
+                      description: "Why, and what to do, for people."
                       maxLength: 2048
                       type: string
                     observedGeneration:
+                      description: Generation of the resource that it was computed for.
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: integer
                     reason:
+                      description: "Why, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: string
                     status:
+                      description: "Whether it holds. Unknown: nobody could find out."
                       pattern: ^(True|False|Unknown)$
                       type: string
                     type:
+                      description: "What the condition is about, for example Ready."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -444,11 +453,14 @@ spec:
                 maxLength: 64
                 type: string
               failover:
+                description: "Moves of the addresses, planned or not."
                 properties:
                   history:
+                    description: "The last moves, newest first."
                     items:
                       properties:
                         address:
+                          description: The virtual IP that moved.
                           maxLength: 45
                           minLength: 2
                           type: string
@@ -457,17 +469,21 @@ spec:
                           maxLength: 40
                           type: string
                         cause:
+                          description: "Why it moved: docs/conditions.md#causes-of-a-move."
                           maxLength: 64
                           type: string
                         from:
+                          description: The old holder.
                           maxLength: 253
                           type: string
                         kind:
+                          description: "A failover is unplanned, a switchover is planned."
                           enum:
                           - Failover
                           - Switchover
                           type: string
                         observers:
+                          description: Nodes whose replicas saw the move.
                           items:
                             maxLength: 253
                             type: string
@@ -478,11 +494,12 @@ spec:
                           maxLength: 16
                           type: string
                         outageMillis:
-                          description: "Milliseconds in which the virtual IP did not answer, as seen by a replica on neither node."
+                          description: "Milliseconds in which new connections to the virtual IP failed, as seen by a replica on neither node."
                           maximum: 8.64E7
                           minimum: 0.0
                           type: integer
                         to:
+                          description: The new holder.
                           maxLength: 253
                           type: string
                       required:
@@ -495,8 +512,10 @@ spec:
                     maxItems: 20
                     type: array
                   last:
+                    description: The newest move.
                     properties:
                       address:
+                        description: The virtual IP that moved.
                         maxLength: 45
                         minLength: 2
                         type: string
@@ -505,17 +524,21 @@ spec:
                         maxLength: 40
                         type: string
                       cause:
+                        description: "Why it moved: docs/conditions.md#causes-of-a-move."
                         maxLength: 64
                         type: string
                       from:
+                        description: The old holder.
                         maxLength: 253
                         type: string
                       kind:
+                        description: "A failover is unplanned, a switchover is planned."
                         enum:
                         - Failover
                         - Switchover
                         type: string
                       observers:
+                        description: Nodes whose replicas saw the move.
                         items:
                           maxLength: 253
                           type: string
@@ -526,11 +549,12 @@ spec:
                         maxLength: 16
                         type: string
                       outageMillis:
-                        description: "Milliseconds in which the virtual IP did not answer, as seen by a replica on neither node."
+                        description: "Milliseconds in which new connections to the virtual IP failed, as seen by a replica on neither node."
                         maximum: 8.64E7
                         minimum: 0.0
                         type: integer
                       to:
+                        description: The new holder.
                         maxLength: 253
                         type: string
                     required:
@@ -545,6 +569,7 @@ spec:
                     maxLength: 40
                     type: string
                   total:
+                    description: Number of moves.
                     maximum: 9.007199254740991E15
                     minimum: 0.0
                     type: integer
@@ -554,9 +579,11 @@ spec:
                 maxLength: 253
                 type: string
               nodes:
+                description: The selected nodes.
                 items:
                   properties:
                     address:
+                      description: Its InternalIP.
                       maxLength: 45
                       type: string
                     configHash:
@@ -572,14 +599,17 @@ spec:
                       maxLength: 16
                       type: string
                     name:
+                      description: Name of the node.
                       maxLength: 253
                       minLength: 1
                       type: string
                     readyBackends:
+                      description: API servers that its HAProxy reaches.
                       maximum: 64.0
                       minimum: 0.0
                       type: integer
                     role:
+                      description: "Holder if it has any virtual IP, else its state for the first one."
                       enum:
                       - Backup
                       - Fault
@@ -596,10 +626,12 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
+                description: Generation of the resource that this status is about; -1 before the first reconcile.
                 maximum: 9.007199254740991E15
                 minimum: -1.0
                 type: integer
               ports:
+                description: "Ports that the data plane uses on every node, besides the one for clients."
                 properties:
                   answer:
                     description: "Answers /whoami through the virtual IP: who holds it."
@@ -617,17 +649,21 @@ spec:
                 maxLength: 16
                 type: string
               switchover:
+                description: Planned moves.
                 properties:
                   request:
                     description: "Answer to the annotation mainstay.dev/switchover. A request is carried out once; to ask for the same node again, remove the annotation and set it anew."
                     properties:
                       message:
+                        description: The result in words.
                         maxLength: 1024
                         type: string
                       node:
+                        description: Value of the annotation.
                         maxLength: 253
                         type: string
                       result:
+                        description: What became of the request.
                         enum:
                         - Completed
                         - Failed
@@ -642,6 +678,7 @@ spec:
                     description: "The switchover that goes on, or the last one."
                     properties:
                       addresses:
+                        description: Virtual IPs that move.
                         items:
                           maxLength: 45
                           type: string
@@ -652,18 +689,22 @@ spec:
                         maxLength: 64
                         type: string
                       endedAt:
+                        description: When it ended. Absent while it runs.
                         maxLength: 40
                         type: string
                       from:
+                        description: Nodes that had them.
                         items:
                           maxLength: 253
                           type: string
                         maxItems: 8
                         type: array
                       message:
+                        description: The result in words.
                         maxLength: 1024
                         type: string
                       result:
+                        description: How it ended. Absent while it runs.
                         enum:
                         - Completed
                         - Failed
@@ -671,9 +712,11 @@ spec:
                         - Running
                         type: string
                       startedAt:
+                        description: When it began.
                         maxLength: 40
                         type: string
                       to:
+                        description: Node that takes the addresses.
                         maxLength: 253
                         type: string
                     required:
@@ -685,9 +728,11 @@ spec:
                     type: object
                 type: object
               virtualIPs:
+                description: "Who holds each address, and who could."
                 items:
                   properties:
                     address:
+                      description: The virtual IP.
                       maxLength: 45
                       minLength: 2
                       type: string
@@ -699,13 +744,16 @@ spec:
                       maxItems: 64
                       type: array
                     candidates:
+                      description: Nodes that may hold it.
                       items:
                         properties:
                           node:
+                            description: Name of the node.
                             maxLength: 253
                             minLength: 1
                             type: string
                           priority:
+                            description: Its VRRP priority; the highest takes over first.
                             maximum: 254.0
                             minimum: 1.0
                             type: integer
@@ -718,9 +766,11 @@ spec:
                       - node
                       x-kubernetes-list-type: map
                     holder:
+                      description: Node that has it.
                       maxLength: 253
                       type: string
                     interface:
+                      description: Network interface that carries it.
                       maxLength: 15
                       type: string
                     observedBy:
@@ -731,6 +781,7 @@ spec:
                       maxItems: 3
                       type: array
                     routerId:
+                      description: Its VRRP router id.
                       maximum: 255.0
                       minimum: 1.0
                       type: integer

@@ -136,6 +136,7 @@ spec:
                     description: "Secret in the operator's namespace with the keys ca.crt, tls.crt and tls.key. The chart's value etcd.secrets must name it."
                     properties:
                       name:
+                        description: Name of the Secret.
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -184,6 +185,7 @@ spec:
                           maxLength: 63
                           pattern: "^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$"
                           type: string
+                        description: "Labels that a node must have, with exactly these values."
                         maxProperties: 8
                         minProperties: 1
                         type: object
@@ -210,30 +212,38 @@ spec:
               observedGeneration: -1
             properties:
               clusterID:
+                description: etcd's id of the cluster.
                 pattern: "^[0-9a-f]{16}$"
                 type: string
               conditions:
+                description: docs/etcd-conditions.md explains them.
                 items:
                   properties:
                     lastTransitionTime:
+                      description: When status last changed.
                       maxLength: 40
                       minLength: 1
                       type: string
                     message:
+                      description: "Why, and what to do, for people."
                       maxLength: 2048
                       type: string
                     observedGeneration:
+                      description: Generation of the resource that it was computed for.
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: integer
                     reason:
+                      description: "Why, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: string
                     status:
+                      description: "Whether it holds. Unknown: nobody could find out."
                       pattern: ^(True|False|Unknown)$
                       type: string
                     type:
+                      description: "What the condition is about, for example Ready."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -256,6 +266,7 @@ spec:
                     description: "Whether any one node, whichever it is, may be taken down now."
                     type: boolean
                   message:
+                    description: The answer in words.
                     maxLength: 1024
                     type: string
                   nodes:
@@ -266,6 +277,7 @@ spec:
                     maxItems: 64
                     type: array
                   reason:
+                    description: Reason of the condition DisruptionAllowed.
                     maxLength: 64
                     type: string
                 required:
@@ -290,9 +302,11 @@ spec:
                       - Unknown
                       type: string
                     name:
+                      description: Name of the zone.
                       maxLength: 63
                       type: string
                     voters:
+                      description: Voters in it.
                       maximum: 16.0
                       minimum: 0.0
                       type: integer
@@ -311,6 +325,7 @@ spec:
                 items:
                   properties:
                     from:
+                      description: The state before.
                       enum:
                       - AtRisk
                       - Degraded
@@ -325,12 +340,15 @@ spec:
                       maxLength: 253
                       type: string
                     reason:
+                      description: Why it changed.
                       maxLength: 512
                       type: string
                     time:
+                      description: When the state changed.
                       maxLength: 40
                       type: string
                     to:
+                      description: The state after.
                       enum:
                       - AtRisk
                       - Degraded
@@ -350,14 +368,18 @@ spec:
                 maxItems: 20
                 type: array
               leader:
+                description: The raft leader.
                 properties:
                   memberID:
+                    description: Id of the member.
                     pattern: "^[0-9a-f]{16}$"
                     type: string
                   name:
+                    description: Name of the member.
                     maxLength: 253
                     type: string
                   node:
+                    description: Node that runs it.
                     maxLength: 253
                     type: string
                   since:
@@ -365,6 +387,7 @@ spec:
                     maxLength: 40
                     type: string
                   term:
+                    description: The raft term.
                     maximum: 9.007199254740991E15
                     minimum: 0.0
                     type: integer
@@ -374,6 +397,7 @@ spec:
                 - term
                 type: object
               members:
+                description: etcd's member list.
                 items:
                   properties:
                     alarms:
@@ -390,6 +414,7 @@ spec:
                       maxLength: 40
                       type: string
                     clientURLs:
+                      description: Its addresses for clients.
                       items:
                         maxLength: 300
                         type: string
@@ -401,6 +426,7 @@ spec:
                       minimum: 0.0
                       type: integer
                     health:
+                      description: What its last probe showed.
                       enum:
                       - Isolated
                       - NoLeader
@@ -411,6 +437,7 @@ spec:
                       - Unstarted
                       type: string
                     id:
+                      description: Id of the member.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     ifLost:
@@ -434,9 +461,11 @@ spec:
                       maxLength: 40
                       type: string
                     message:
+                      description: Details of its health.
                       maxLength: 512
                       type: string
                     name:
+                      description: Name of the member.
                       maxLength: 253
                       type: string
                     node:
@@ -444,6 +473,7 @@ spec:
                       maxLength: 253
                       type: string
                     peerURLs:
+                      description: Its addresses for other members.
                       items:
                         maxLength: 300
                         type: string
@@ -463,6 +493,7 @@ spec:
                       - Unknown
                       type: string
                     role:
+                      description: What it does in raft.
                       enum:
                       - Follower
                       - Leader
@@ -478,6 +509,7 @@ spec:
                       maxLength: 32
                       type: string
                     voter:
+                      description: Whether it counts for the quorum. Learners do not.
                       type: boolean
                     zone:
                       description: "Label topology.kubernetes.io/zone of the node, or zone of the endpoint."
@@ -505,6 +537,7 @@ spec:
                 maxItems: 16
                 type: array
               observedGeneration:
+                description: Generation of the resource that this status is about; -1 before the first reconcile.
                 maximum: 9.007199254740991E15
                 minimum: -1.0
                 type: integer
@@ -513,21 +546,26 @@ spec:
                 items:
                   properties:
                     id:
+                      description: Id of the member.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     name:
+                      description: Name of the member.
                       maxLength: 253
                       type: string
                     peerURL:
+                      description: Its address for other members.
                       maxLength: 300
                       type: string
                     removable:
                       description: Whether the voters that answer have a quorum without it.
                       type: boolean
                     since:
+                      description: Since when it is an orphan.
                       maxLength: 40
                       type: string
                     why:
+                      description: Why it is removable or not.
                       maxLength: 512
                       type: string
                   required:
@@ -550,6 +588,7 @@ spec:
                       items:
                         properties:
                           gate:
+                            description: The check that fails.
                             enum:
                             - AskableMember
                             - GraceOver
@@ -571,6 +610,7 @@ spec:
                             - ViewsAgree
                             type: string
                           message:
+                            description: Why it fails.
                             maxLength: 512
                             type: string
                         required:
@@ -588,6 +628,7 @@ spec:
                       maxLength: 253
                       type: string
                     memberID:
+                      description: Id of the member that it is about.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     since:
@@ -595,6 +636,7 @@ spec:
                       maxLength: 40
                       type: string
                     type:
+                      description: "What to do: docs/etcd.md#recommendations."
                       enum:
                       - Defragment
                       - DisarmNoSpace
@@ -614,14 +656,17 @@ spec:
                 maxItems: 32
                 type: array
               probe:
+                description: The round of probes that this status is based on.
                 properties:
                   time:
+                    description: Time of the round.
                     maxLength: 40
                     type: string
                 required:
                 - time
                 type: object
               quorum:
+                description: The numbers behind the state.
                 properties:
                   faultToleranceNominal:
                     description: Failures that this many voters survive when all are well.
@@ -643,6 +688,7 @@ spec:
                     maxLength: 40
                     type: string
                   learners:
+                    description: Members that do not vote.
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
@@ -652,6 +698,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   precision:
+                    description: "How the quorum or its loss is known. Inferred: some voters cannot be asked, but all other signs show a loss. None: it is not known."
                     enum:
                     - Inferred
                     - None
@@ -668,6 +715,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   votingMembers:
+                    description: "Voters in the member list, running or not."
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
@@ -696,14 +744,17 @@ spec:
                     pattern: "^[0-9a-f]{16}$"
                     type: string
                   raftIndex:
+                    description: Raft index of that member.
                     maximum: 9.007199254740991E15
                     minimum: 0.0
                     type: integer
                   raftTerm:
+                    description: Raft term of that member.
                     maximum: 9.007199254740991E15
                     minimum: 0.0
                     type: integer
                   steps:
+                    description: "What a person has to do, in this order."
                     items:
                       maxLength: 2048
                       type: string

@@ -1,5 +1,6 @@
 package dev.mainstay.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -13,9 +14,21 @@ import io.fabric8.generator.annotation.Size;
  * Without a key, server-side apply treats the whole list as one value.
  */
 public record Condition(
-    @Required @Size(min = 1, max = 64) String type,
-    @Required @Pattern("^(True|False|Unknown)$") String status,
-    @Required @Size(min = 1, max = 64) String reason,
-    @Required @Size(max = 2048) String message,
-    @Min(0) @Max(9007199254740991L) long observedGeneration,
-    @Required @Size(min = 1, max = 40) String lastTransitionTime) {}
+    @Required
+        @Size(min = 1, max = 64)
+        @JsonPropertyDescription("What the condition is about, for example Ready.")
+        String type,
+    @Required
+        @Pattern("^(True|False|Unknown)$")
+        @JsonPropertyDescription("Whether it holds. Unknown: nobody could find out.")
+        String status,
+    @Required @Size(min = 1, max = 64) @JsonPropertyDescription("Why, as one word for programs.")
+        String reason,
+    @Required @Size(max = 2048) @JsonPropertyDescription("Why, and what to do, for people.")
+        String message,
+    @Min(0)
+        @Max(9007199254740991L)
+        @JsonPropertyDescription("Generation of the resource that it was computed for.")
+        long observedGeneration,
+    @Required @Size(min = 1, max = 40) @JsonPropertyDescription("When status last changed.")
+        String lastTransitionTime) {}

@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 @SchemaCustomizer(value = ListMap.class, input = "virtualIPs=address,nodes=name,conditions=type")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ControlPlaneEndpointStatus(
-    @Min(-1) @Max(9007199254740991L) @Nullable Long observedGeneration,
+    @Min(-1)
+        @Max(9007199254740991L)
+        @JsonPropertyDescription(
+            "Generation of the resource that this status is about; -1 before the first"
+                + " reconcile.")
+        @Nullable Long observedGeneration,
     @Size(max = 64) @JsonPropertyDescription("URL that clients use: first virtual IP and port.")
         @Nullable String endpoint,
     @Size(max = 253)
@@ -26,20 +31,31 @@ public record ControlPlaneEndpointStatus(
         @Nullable String readyNodes,
     @Size(max = 16) @JsonPropertyDescription("API servers that answer, of those configured.")
         @Nullable String backends,
-    @Size(max = 8) @JsonProperty("virtualIPs") @Nullable List<VirtualIPStatus> virtualIPs,
-    @Size(max = 64) @Nullable List<NodeStatus> nodes,
-    @Nullable Ports ports,
-    @Nullable FailoverStatus failover,
-    @Nullable SwitchoverStatus switchover,
-    @Size(max = 16) @Nullable List<Condition> conditions) {
+    @Size(max = 8)
+        @JsonProperty("virtualIPs")
+        @JsonPropertyDescription("Who holds each address, and who could.")
+        @Nullable List<VirtualIPStatus> virtualIPs,
+    @Size(max = 64) @JsonPropertyDescription("The selected nodes.")
+        @Nullable List<NodeStatus> nodes,
+    @JsonPropertyDescription(
+            "Ports that the data plane uses on every node, besides the one for clients.")
+        @Nullable Ports ports,
+    @JsonPropertyDescription("Moves of the addresses, planned or not.")
+        @Nullable FailoverStatus failover,
+    @JsonPropertyDescription("Planned moves.") @Nullable SwitchoverStatus switchover,
+    @Size(max = 16) @JsonPropertyDescription("docs/conditions.md explains them.")
+        @Nullable List<Condition> conditions) {
 
   /** Which node holds one address, and which sources confirm it. */
   @SchemaCustomizer(value = ListMap.class, input = "candidates=node")
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record VirtualIPStatus(
-      @Required @Size(min = 2, max = 45) String address,
-      @Size(max = 15) @JsonProperty("interface") @Nullable String iface,
-      @Size(max = 253) @Nullable String holder,
+      @Required @Size(min = 2, max = 45) @JsonPropertyDescription("The virtual IP.") String address,
+      @Size(max = 15)
+          @JsonProperty("interface")
+          @JsonPropertyDescription("Network interface that carries it.")
+          @Nullable String iface,
+      @Size(max = 253) @JsonPropertyDescription("Node that has it.") @Nullable String holder,
       @Size(max = 40) @JsonPropertyDescription("When this holder was first seen.")
           @Nullable String since,
       @Size(max = 3)
@@ -47,8 +63,9 @@ public record ControlPlaneEndpointStatus(
               "Sides that name this holder: agent (keepalived's own state), kernel (address"
                   + " present), network (answer through the address).")
           @Nullable List<@Size(max = 16) String> observedBy,
-      @Min(1) @Max(255) @Nullable Integer routerId,
-      @Size(max = 64) @Nullable List<Candidate> candidates,
+      @Min(1) @Max(255) @JsonPropertyDescription("Its VRRP router id.") @Nullable Integer routerId,
+      @Size(max = 64) @JsonPropertyDescription("Nodes that may hold it.")
+          @Nullable List<Candidate> candidates,
       @Size(max = 64)
           @JsonPropertyDescription(
               "Only with BGP: nodes that announce the address to their routers.")
@@ -67,17 +84,21 @@ public record ControlPlaneEndpointStatus(
 
   /** A node that may hold the address. Its VRRP priority never changes. */
   public record Candidate(
-      @Required @Size(min = 1, max = 253) String node, @Min(1) @Max(254) int priority) {}
+      @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the node.") String node,
+      @Min(1) @Max(254) @JsonPropertyDescription("Its VRRP priority; the highest takes over first.")
+          int priority) {}
 
   /** One node that the selector selects. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record NodeStatus(
-      @Required @Size(min = 1, max = 253) String name,
-      @Size(max = 45) @Nullable String address,
-      @Nullable Role role,
+      @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the node.") String name,
+      @Size(max = 45) @JsonPropertyDescription("Its InternalIP.") @Nullable String address,
+      @JsonPropertyDescription("Holder if it has any virtual IP, else its state for the first one.")
+          @Nullable Role role,
       @Size(max = 16) @JsonPropertyDescription("HAProxy processes that serve on this node, of two.")
           @Nullable String loadBalancer,
-      @Min(0) @Max(64) @Nullable Integer readyBackends,
+      @Min(0) @Max(64) @JsonPropertyDescription("API servers that its HAProxy reaches.")
+          @Nullable Integer readyBackends,
       @Size(max = 64) @JsonPropertyDescription("Hash of the keepalived configuration in use.")
           @Nullable String configHash,
       @Size(max = 40)
@@ -96,9 +117,11 @@ public record ControlPlaneEndpointStatus(
   /** Moves of an address, newest first. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record FailoverStatus(
-      @Min(0) @Max(9007199254740991L) @Nullable Long total,
-      @Nullable Failover last,
-      @Size(max = 20) @Nullable List<Failover> history,
+      @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Number of moves.")
+          @Nullable Long total,
+      @JsonPropertyDescription("The newest move.") @Nullable Failover last,
+      @Size(max = 20) @JsonPropertyDescription("The last moves, newest first.")
+          @Nullable List<Failover> history,
       @Size(max = 40)
           @JsonPropertyDescription(
               "When the first roll-out was complete. Moves before that are not counted.")
@@ -107,9 +130,10 @@ public record ControlPlaneEndpointStatus(
   /** One move of an address. {@code outageMillis} is null if no independent replica measured it. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failover(
-      @Required @Size(min = 2, max = 45) String address,
-      @Size(max = 253) @Nullable String from,
-      @Required @Size(max = 253) String to,
+      @Required @Size(min = 2, max = 45) @JsonPropertyDescription("The virtual IP that moved.")
+          String address,
+      @Size(max = 253) @JsonPropertyDescription("The old holder.") @Nullable String from,
+      @Required @Size(max = 253) @JsonPropertyDescription("The new holder.") String to,
       @Required
           @Size(max = 40)
           @JsonPropertyDescription(
@@ -118,14 +142,19 @@ public record ControlPlaneEndpointStatus(
       @Min(0)
           @Max(86_400_000)
           @JsonPropertyDescription(
-              "Milliseconds in which the virtual IP did not answer,"
+              "Milliseconds in which new connections to the virtual IP failed,"
                   + " as seen by a replica on neither node.")
           @Nullable Integer outageMillis,
       @Size(max = 16) @JsonPropertyDescription("outageMillis with its unit, for the table.")
           @Nullable String outage,
-      @Required Kind kind,
-      @Required @Size(max = 64) String cause,
-      @Size(max = 16) @Nullable List<@Size(max = 253) String> observers) {}
+      @Required @JsonPropertyDescription("A failover is unplanned, a switchover is planned.")
+          Kind kind,
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription("Why it moved: docs/conditions.md#causes-of-a-move.")
+          String cause,
+      @Size(max = 16) @JsonPropertyDescription("Nodes whose replicas saw the move.")
+          @Nullable List<@Size(max = 253) String> observers) {}
 
   /** Planned moves. Each one is also in the failover history, with its measured outage. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -140,22 +169,27 @@ public record ControlPlaneEndpointStatus(
   /** The answer to a requested switchover. {@code node} is the value of the annotation. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SwitchoverRequest(
-      @Required @Size(max = 253) String node,
-      @Required Result result,
-      @Size(max = 1024) @Nullable String message) {}
+      @Required @Size(max = 253) @JsonPropertyDescription("Value of the annotation.") String node,
+      @Required @JsonPropertyDescription("What became of the request.") Result result,
+      @Size(max = 1024) @JsonPropertyDescription("The result in words.")
+          @Nullable String message) {}
 
   /** One switchover. {@code endedAt} and {@code result} are absent while it is running. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SwitchoverRun(
-      @Required @Size(max = 253) String to,
-      @Required @Size(max = 8) List<@Size(max = 253) String> from,
-      @Required @Size(max = 8) List<@Size(max = 45) String> addresses,
+      @Required @Size(max = 253) @JsonPropertyDescription("Node that takes the addresses.")
+          String to,
+      @Required @Size(max = 8) @JsonPropertyDescription("Nodes that had them.")
+          List<@Size(max = 253) String> from,
+      @Required @Size(max = 8) @JsonPropertyDescription("Virtual IPs that move.")
+          List<@Size(max = 45) String> addresses,
       @Required @Size(max = 64) @JsonPropertyDescription("Requested, Cordoned, RollOut or Leaving.")
           String cause,
-      @Required @Size(max = 40) String startedAt,
-      @Size(max = 40) @Nullable String endedAt,
-      @Nullable Result result,
-      @Size(max = 1024) @Nullable String message) {
+      @Required @Size(max = 40) @JsonPropertyDescription("When it began.") String startedAt,
+      @Size(max = 40) @JsonPropertyDescription("When it ended. Absent while it runs.")
+          @Nullable String endedAt,
+      @JsonPropertyDescription("How it ended. Absent while it runs.") @Nullable Result result,
+      @Size(max = 1024) @JsonPropertyDescription("The result in words.") @Nullable String message) {
     public SwitchoverRun {
       from = from == null ? List.of() : List.copyOf(from);
       addresses = addresses == null ? List.of() : List.copyOf(addresses);

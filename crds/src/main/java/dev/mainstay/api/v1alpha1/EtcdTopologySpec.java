@@ -154,7 +154,10 @@ public record EtcdTopologySpec(
    * A Secret in the operator's namespace. The chart's value etcd.secrets lists the allowed ones.
    */
   public record SecretRef(
-      @Required @Size(min = 1, max = 253) @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
+      @Required
+          @Size(min = 1, max = 253)
+          @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
+          @JsonPropertyDescription("Name of the Secret.")
           String name) {}
 
   /** How often the operator queries the members. */

@@ -22,19 +22,28 @@ import org.jspecify.annotations.Nullable;
     input = "members=id,failureDomains=name,orphanMembers=id,conditions=type")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdTopologyStatus(
-    @Min(-1) @Max(9007199254740991L) @Nullable Long observedGeneration,
+    @Min(-1)
+        @Max(9007199254740991L)
+        @JsonPropertyDescription(
+            "Generation of the resource that this status is about; -1 before the first"
+                + " reconcile.")
+        @Nullable Long observedGeneration,
     @JsonPropertyDescription("The worst thing that is true now, after its hold time.")
         @Nullable State state,
     @Size(max = 1024) @JsonPropertyDescription("The state in one sentence.")
         @Nullable String summary,
     @Size(max = 16) @JsonPropertyDescription("Voters that take part, of all voters.")
         @Nullable String quorumText,
-    @JsonProperty("clusterID") @Pattern("^[0-9a-f]{16}$") @Nullable String clusterId,
+    @JsonProperty("clusterID")
+        @Pattern("^[0-9a-f]{16}$")
+        @JsonPropertyDescription("etcd's id of the cluster.")
+        @Nullable String clusterId,
     @Size(max = 32) @JsonPropertyDescription("Lowest version among the members that answer.")
         @Nullable String etcdVersion,
-    @Nullable QuorumStatus quorum,
-    @Nullable LeaderStatus leader,
-    @Size(max = 16) @Nullable List<MemberStatus> members,
+    @JsonPropertyDescription("The numbers behind the state.") @Nullable QuorumStatus quorum,
+    @JsonPropertyDescription("The raft leader.") @Nullable LeaderStatus leader,
+    @Size(max = 16) @JsonPropertyDescription("etcd's member list.")
+        @Nullable List<MemberStatus> members,
     @Size(max = 16) @JsonPropertyDescription("Zones of the members' nodes or endpoints.")
         @Nullable List<FailureDomain> failureDomains,
     @Size(max = 16)
@@ -46,10 +55,12 @@ public record EtcdTopologyStatus(
         @Nullable List<@Size(max = 253) String> nodesWithoutMember,
     @JsonPropertyDescription("Which node may be taken down now, over etcd and load balancers.")
         @Nullable Disruption disruption,
-    @Nullable Probe probe,
+    @JsonPropertyDescription("The round of probes that this status is based on.")
+        @Nullable Probe probe,
     @Size(max = 20) @JsonPropertyDescription("Changes of the state, oldest first.")
         @Nullable List<Transition> history,
-    @Size(max = 16) @Nullable List<Condition> conditions,
+    @Size(max = 16) @JsonPropertyDescription("docs/etcd-conditions.md explains them.")
+        @Nullable List<Condition> conditions,
     @Size(max = 32)
         @JsonPropertyDescription(
             "What should be done, most urgent first; only with spec.actions.mode Recommend. The"
@@ -122,30 +133,38 @@ public record EtcdTopologyStatus(
   /** The raft leader, as reported by the members that answer. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record LeaderStatus(
-      @Required @JsonProperty("memberID") @Pattern("^[0-9a-f]{16}$") String memberId,
-      @Size(max = 253) @Nullable String name,
-      @Size(max = 253) @Nullable String node,
-      @Required @Min(0) @Max(9007199254740991L) long term,
+      @Required
+          @JsonProperty("memberID")
+          @Pattern("^[0-9a-f]{16}$")
+          @JsonPropertyDescription("Id of the member.")
+          String memberId,
+      @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
+      @Size(max = 253) @JsonPropertyDescription("Node that runs it.") @Nullable String node,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("The raft term.")
+          long term,
       @Required @Size(max = 40) @JsonPropertyDescription("When this leader was first seen.")
           String since) {}
 
   /** Members that fail together, because they are in the same zone. */
   public record FailureDomain(
-      @Required @Size(max = 63) String name,
-      @Required @Min(0) @Max(16) int voters,
+      @Required @Size(max = 63) @JsonPropertyDescription("Name of the zone.") String name,
+      @Required @Min(0) @Max(16) @JsonPropertyDescription("Voters in it.") int voters,
       @Required @JsonPropertyDescription("What becomes of quorum if the zone fails now.")
           IfLost ifLost) {}
 
   /** A member in etcd's list that no node runs. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OrphanMember(
-      @Required @Pattern("^[0-9a-f]{16}$") String id,
-      @Size(max = 253) @Nullable String name,
-      @Size(max = 300) @Nullable String peerURL,
-      @Required @Size(max = 40) String since,
+      @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("Id of the member.") String id,
+      @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
+      @Size(max = 300) @JsonPropertyDescription("Its address for other members.")
+          @Nullable String peerURL,
+      @Required @Size(max = 40) @JsonPropertyDescription("Since when it is an orphan.")
+          String since,
       @Required @JsonPropertyDescription("Whether the voters that answer have a quorum without it.")
           boolean removable,
-      @Required @Size(max = 512) String why) {}
+      @Required @Size(max = 512) @JsonPropertyDescription("Why it is removable or not.")
+          String why) {}
 
   /** Which nodes may be taken down now. */
   public record Disruption(
@@ -156,18 +175,23 @@ public record EtcdTopologyStatus(
           @Size(max = 64)
           @JsonPropertyDescription("Nodes of which any one, but only one, may be taken down now.")
           List<@Size(max = 253) String> nodes,
-      @Required @Size(max = 64) String reason,
-      @Required @Size(max = 1024) String message) {}
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription("Reason of the condition DisruptionAllowed.")
+          String reason,
+      @Required @Size(max = 1024) @JsonPropertyDescription("The answer in words.")
+          String message) {}
 
   /** The probe round that this status is based on. */
-  public record Probe(@Required @Size(max = 40) String time) {}
+  public record Probe(
+      @Required @Size(max = 40) @JsonPropertyDescription("Time of the round.") String time) {}
 
   /** One change of the state. */
   public record Transition(
-      @Required @Size(max = 40) String time,
-      @Required State from,
-      @Required State to,
-      @Required @Size(max = 512) String reason,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the state changed.") String time,
+      @Required @JsonPropertyDescription("The state before.") State from,
+      @Required @JsonPropertyDescription("The state after.") State to,
+      @Required @Size(max = 512) @JsonPropertyDescription("Why it changed.") String reason,
       @Required @Size(max = 253) @JsonPropertyDescription("Replica of the operator that saw it.")
           String observedBy) {}
 
@@ -181,7 +205,10 @@ public record EtcdTopologyStatus(
           @Nullable String memberId,
       @Size(max = 253) @JsonPropertyDescription("Its node, or its name, or its id.")
           @Nullable String member,
-      @Min(0) @Max(9007199254740991L) @Nullable Long raftTerm,
-      @Min(0) @Max(9007199254740991L) @Nullable Long raftIndex,
-      @Required @Size(max = 32) List<@Size(max = 2048) String> steps) {}
+      @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Raft term of that member.")
+          @Nullable Long raftTerm,
+      @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Raft index of that member.")
+          @Nullable Long raftIndex,
+      @Required @Size(max = 32) @JsonPropertyDescription("What a person has to do, in this order.")
+          List<@Size(max = 2048) String> steps) {}
 }

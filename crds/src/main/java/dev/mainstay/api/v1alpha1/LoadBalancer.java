@@ -22,7 +22,8 @@ public record LoadBalancer(
             "Client connections of one HAProxy process; two run on each node. A process whose"
                 + " container may open fewer files takes as many as fit, and says so in its log.")
         int maxConnections,
-    @Default("{\"connectMillis\": 500}") Timeouts timeouts) {
+    @Default("{\"connectMillis\": 500}") @JsonPropertyDescription("Timeouts of a connection.")
+        Timeouts timeouts) {
   static final LoadBalancer DEFAULT =
       new LoadBalancer(Algorithm.LeastConnections, 8000, Timeouts.DEFAULT);
 

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** One member of etcd's member list. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberStatus(
-    @Required @Pattern("^[0-9a-f]{16}$") String id,
-    @Size(max = 253) @Nullable String name,
+    @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("Id of the member.") String id,
+    @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
     @Size(max = 253) @JsonPropertyDescription("Kubernetes node that runs the member.")
         @Nullable String node,
-    @Required Role role,
-    @Required boolean voter,
-    @Required Health health,
+    @Required @JsonPropertyDescription("What it does in raft.") Role role,
+    @Required @JsonPropertyDescription("Whether it counts for the quorum. Learners do not.")
+        boolean voter,
+    @Required @JsonPropertyDescription("What its last probe showed.") Health health,
     @Required @JsonPropertyDescription("What becomes of quorum if this member fails now.")
         IfLost ifLost,
     @Required
@@ -41,8 +42,10 @@ public record MemberStatus(
         @Nullable Integer inUsePercent,
     @Min(0) @Max(100) @JsonPropertyDescription("Share of the space quota in use; from etcd 3.6 on.")
         @Nullable Integer quotaPercent,
-    @Size(max = 8) @Nullable List<@Size(max = 300) String> peerURLs,
-    @Size(max = 8) @Nullable List<@Size(max = 300) String> clientURLs,
+    @Size(max = 8) @JsonPropertyDescription("Its addresses for other members.")
+        @Nullable List<@Size(max = 300) String> peerURLs,
+    @Size(max = 8) @JsonPropertyDescription("Its addresses for clients.")
+        @Nullable List<@Size(max = 300) String> clientURLs,
     @Size(max = 40)
         @JsonPropertyDescription(
             "When the first certificate of the chain expires that the member showed last.")
@@ -51,7 +54,7 @@ public record MemberStatus(
         @Nullable String lastSeen,
     @Required @Size(max = 40) @JsonPropertyDescription("When health last changed.")
         String lastTransitionTime,
-    @Size(max = 512) @Nullable String message) {
+    @Size(max = 512) @JsonPropertyDescription("Details of its health.") @Nullable String message) {
 
   MemberStatus withoutReadings() {
     return new MemberStatus(

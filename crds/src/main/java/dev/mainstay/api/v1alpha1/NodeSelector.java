@@ -1,5 +1,6 @@
 package dev.mainstay.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -8,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Labels that a node must have, with exactly these values. */
 public record NodeSelector(
-    @Required @Size(min = 1, max = 8)
+    @Required
+        @Size(min = 1, max = 8)
+        @JsonPropertyDescription("Labels that a node must have, with exactly these values.")
         Map<
                 @Size(max = 63) String,
                 @Size(max = 63) @Pattern("^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$") String>

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** One thing that a person should do. Either {@code command} or {@code blockedBy} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlannedAction(
-    @Required ActionType type,
-    @JsonProperty("memberID") @Pattern("^[0-9a-f]{16}$") @Nullable String memberId,
+    @Required @JsonPropertyDescription("What to do: docs/etcd.md#recommendations.") ActionType type,
+    @JsonProperty("memberID")
+        @Pattern("^[0-9a-f]{16}$")
+        @JsonPropertyDescription("Id of the member that it is about.")
+        @Nullable String memberId,
     @Size(max = 253) @JsonPropertyDescription("Its node, or its name, or its id.")
         @Nullable String member,
     @Required @Size(max = 512) @JsonPropertyDescription("What it is good for.") String why,
@@ -32,7 +35,9 @@ public record PlannedAction(
   }
 
   /** One reason why the action must not be carried out now. */
-  public record Blocker(@Required Gate gate, @Required @Size(max = 512) String message) {}
+  public record Blocker(
+      @Required @JsonPropertyDescription("The check that fails.") Gate gate,
+      @Required @Size(max = 512) @JsonPropertyDescription("Why it fails.") String message) {}
 
   /** Conditions that must be met before anybody changes etcd. docs/etcd.md explains each one. */
   public enum Gate {

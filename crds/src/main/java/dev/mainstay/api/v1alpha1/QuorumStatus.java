@@ -11,8 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** The numbers behind the state. All of them count voters, except {@code learners}. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record QuorumStatus(
-    @Required @Min(0) @Max(16) int votingMembers,
-    @Required @Min(0) @Max(16) int learners,
+    @Required
+        @Min(0)
+        @Max(16)
+        @JsonPropertyDescription("Voters in the member list, running or not.")
+        int votingMembers,
+    @Required @Min(0) @Max(16) @JsonPropertyDescription("Members that do not vote.") int learners,
     @Required
         @Min(0)
         @Max(16)
@@ -39,7 +43,11 @@ public record QuorumStatus(
         @Nullable Integer faultToleranceNow,
     @Min(-16) @Max(8) @JsonPropertyDescription("The same if every unknown voter takes part.")
         @Nullable Integer faultToleranceUpper,
-    @Required Precision precision,
+    @Required
+        @JsonPropertyDescription(
+            "How the quorum or its loss is known. Inferred: some voters cannot be asked,"
+                + " but all other signs show a loss. None: it is not known.")
+        Precision precision,
     @Size(max = 40) @JsonPropertyDescription("When a member last answered a linearizable read.")
         @Nullable String lastProvenTime) {
 

@@ -33,6 +33,23 @@ class ApiReferenceTest {
         .hasContent(text);
   }
 
+  @Test
+  void everyFieldHasADescription() throws IOException {
+    // When
+    List<ApiReference.Field> fields = new ArrayList<>();
+    for (JsonNode crd : crds()) {
+      fields.addAll(ApiReference.fields(crd, "spec"));
+      fields.addAll(ApiReference.fields(crd, "status"));
+    }
+
+    // Then
+    assertThat(fields).isNotEmpty();
+    assertThat(fields)
+        .filteredOn(field -> field.description().isBlank())
+        .extracting(ApiReference.Field::path)
+        .isEmpty();
+  }
+
   private static List<JsonNode> crds() throws IOException {
     List<JsonNode> crds = new ArrayList<>();
     for (Class<?> kind : CrdGoldenTest.kinds().toList()) {
