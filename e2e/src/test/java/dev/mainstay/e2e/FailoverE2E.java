@@ -4,6 +4,10 @@ import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.e2e.clients.Ending;
+import dev.mainstay.e2e.clients.RealClients;
+import dev.mainstay.e2e.clients.Route;
+import dev.mainstay.e2e.clients.Watch;
 import dev.mainstay.e2e.lab.AddressTimeline;
 import dev.mainstay.e2e.lab.AddressWatch;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -14,7 +18,9 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,25 +47,39 @@ class FailoverE2E {
   }
 
   @Test
-  void addressMovesWithoutOperator() {
+  void addressMovesAndWatchesAreResetWithoutOperator() {
     try {
       // Given
       mainstay.replicas().stop();
       awaitOperators(0);
 
       // When, Then
-      assertAddressMoves();
+      assertFailover();
     } finally {
       mainstay.replicas().start();
       awaitOperators(3);
     }
   }
 
-  /** Asserts that clients are served again and that exactly one other node has the address. */
-  private void assertAddressMoves() {
+  /**
+   * Asserts that clients are served again, that exactly one other node has the address, and that
+   * open watches were reset before client-go sent its own ping. The watches are quiet, because a
+   * busy one may have a packet in flight, which causes a reset by itself. One of their two nodes
+   * becomes the holder.
+   */
+  private void assertFailover() {
     LabNode holder = cluster.node(mainstay.kernelHolders(cluster.nodes()).getFirst());
-    try (OutageProbe probe = probe()) {
-      cluster.faults().killNode(holder);
+    try (RealClients first = clientsOn(cluster.others(holder).getFirst());
+        RealClients second = clientsOn(cluster.others(holder).getLast());
+        OutageProbe probe = probe()) {
+      List<Watch> watches =
+          Stream.of(first, second)
+              .flatMap(c -> Stream.of(Route.HOST, Route.POD).map(c::connect).map(c::quietWatch))
+              .toList();
+      second.awaitSteady();
+      cluster
+          .faults()
+          .killNode(holder, () -> List.of(first, second).forEach(RealClients::faultBegan));
       boolean quiet = probe.awaitQuiet(Duration.ofSeconds(3), Duration.ofMinutes(1));
 
       OutageReport seen = probe.stop();
@@ -67,6 +87,14 @@ class FailoverE2E {
       assertThat(quiet).as(seen.summary()).isTrue();
       assertThat(seen.failed()).isPositive();
       assertThat(mainstay.kernelHolders(cluster.others(holder))).hasSize(1);
+      assertThat(first.awaitWorking(LONG) && second.awaitWorking(LONG))
+          .as("all watches get events again")
+          .isTrue();
+      assertThat(watches.stream().map(Watch::ending))
+          .as(
+              "host and pod of each of %s",
+              cluster.others(holder).stream().map(LabNode::name).toList())
+          .containsOnly(Ending.RESET);
     } finally {
       bringBack(holder);
     }
@@ -152,6 +180,10 @@ class FailoverE2E {
         .as("two holders; " + timeline.summary())
         .isLessThanOrEqualTo(
             Scene.ADVERTISEMENT_INTERVAL.multipliedBy(3).toMillis() + seen.maxLatenessMillis());
+  }
+
+  private RealClients clientsOn(LabNode node) {
+    return RealClients.on(cluster, node, mainstay.virtualIp(), Mainstay.PORT, node);
   }
 
   private OutageProbe probe() {

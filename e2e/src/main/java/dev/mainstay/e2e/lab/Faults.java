@@ -29,7 +29,16 @@ public final class Faults {
    * its daemons could send advertisements. A machine without power does neither.
    */
   public Instant killNode(LabNode node) {
+    return killNode(node, () -> {});
+  }
+
+  /**
+   * Like the other method, and calls {@code silent} as soon as the network is cut. Docker may need
+   * seconds more to end the container.
+   */
+  public Instant killNode(LabNode node, Runnable silent) {
     Instant before = cutNetwork(node);
+    silent.run();
     LabDocker.client().killContainerCmd(node.containerId()).withSignal("KILL").exec();
     return before;
   }

@@ -151,8 +151,12 @@ public final class KubeadmCluster {
 
   /** Returns a cluster-admin kubeconfig for a control-plane node that is up. */
   public String kubeconfig() {
-    LabNode node = liveControlPlaneNode();
-    return kubeconfig("https://" + node.address() + ":" + apiPort);
+    return kubeconfig(apiServer(liveControlPlaneNode()));
+  }
+
+  /** Returns the URL of the API server on a control-plane node. */
+  public String apiServer(LabNode node) {
+    return "https://" + node.address() + ":" + apiPort;
   }
 
   /** Returns a cluster-admin kubeconfig for this server, for example a virtual IP. */

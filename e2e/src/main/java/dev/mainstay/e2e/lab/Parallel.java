@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs an action for several items in parallel. Throws the first failure when all have ended. */
-final class Parallel {
+public final class Parallel {
   private Parallel() {}
 
-  static <T> void each(Collection<T> items, Consumer<T> action) {
+  public static <T> void each(Collection<T> items, Consumer<T> action) {
     map(
         items,
         item -> {
@@ -22,7 +22,7 @@ final class Parallel {
         });
   }
 
-  static <T, R> List<R> map(Collection<T> items, Function<T, R> action) {
+  public static <T, R> List<R> map(Collection<T> items, Function<T, R> action) {
     List<Future<R>> futures = new ArrayList<>();
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       for (T item : items) {
@@ -32,7 +32,7 @@ final class Parallel {
     return futures.stream().map(Parallel::result).toList();
   }
 
-  static <R> R result(Future<R> future) {
+  public static <R> R result(Future<R> future) {
     try {
       return future.get();
     } catch (InterruptedException e) {

@@ -1,0 +1,99 @@
+package dev.mainstay.e2e.clients;
+
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs {@code kubectl proxy} on a node. Each process has one HTTP/2 connection of client-go to the
+ * API, and keeps it for all requests that it gets from this process.
+ *
+ * <p>The pod is a network namespace that the node's CNI plugin connects like every other pod. So it
+ * needs neither the kubelet nor the API.
+ */
+final class ClientNode implements AutoCloseable {
+  private static final String FOLDER = "/run/lab-clients";
+  private static final String SERVICE = "https://10.96.0.1:443";
+  private static final int HOST_PORTS = 18000;
+  private static final int POD_PORTS = 19000;
+  private static final int PORTS = 1000;
+
+  /** Also removes what an aborted run has left. */
+  private static final String REMOVE =
+      """
+      cni() {
+        jq '.plugins[0] + {name, cniVersion}' /etc/cni/net.d/10-lab.conflist |
+          CNI_COMMAND=$1 CNI_CONTAINERID=lab-clients CNI_NETNS=/run/netns/lab-clients \\
+          CNI_IFNAME=eth0 CNI_PATH=/usr/lib/cni /usr/lib/cni/bridge
+      }
+      cat %1$s/*.pid 2>/dev/null | xargs -r kill -s KILL || true
+      rm -rf %1$s
+      cni DEL
+      if [ -e /run/netns/lab-clients ]; then ip netns delete lab-clients; fi
+      nft 'add table ip lab_clients; delete table ip lab_clients'
+      """
+          .formatted(FOLDER);
+
+  private final KubeadmCluster cluster;
+  private final LabNode node;
+  private final String virtualIp;
+  private final AtomicInteger started = new AtomicInteger();
+
+  /** {@code virtualIp}: a URL. */
+  ClientNode(KubeadmCluster cluster, LabNode node, String virtualIp) {
+    this.cluster = cluster;
+    this.node = node;
+    this.virtualIp = virtualIp;
+    cluster.write(node, "/etc/lab/clients.conf", cluster.kubeconfig(virtualIp));
+    // This process has no route to pods, so it reaches the pod through ports of the node.
+    String create =
+        """
+        mkdir %s
+        ip netns add lab-clients
+        pod=$(cni ADD | jq -er '.ips[0].address | split("/")[0]')
+        nft "add table ip lab_clients
+          add chain ip lab_clients in { type nat hook prerouting priority dstnat; }
+          add rule ip lab_clients in ip daddr %s tcp dport %d-%d dnat to $pod"
+        """
+            .formatted(FOLDER, node.address(), POD_PORTS, POD_PORTS + PORTS - 1);
+    var _ = shell(REMOVE + create);
+  }
+
+  /** Starts a process. It connects with its first request. */
+  GoClient start(Route route) {
+    int port = (route == Route.HOST ? HOST_PORTS : POD_PORTS) + started.getAndIncrement() % PORTS;
+    var _ =
+        shell(
+            """
+            GODEBUG=http2debug=1 setsid %3$s kubectl proxy --kubeconfig /etc/lab/clients.conf \\
+              --server %4$s --address 0.0.0.0 --port %2$d --accept-hosts '.*' \\
+              >%1$s/%2$d.log 2>&1 </dev/null &
+            echo $! >%1$s/%2$d.pid
+            """
+                .formatted(
+                    FOLDER,
+                    port,
+                    route == Route.HOST ? "" : "nsenter --net=/run/netns/lab-clients",
+                    route == Route.SERVICE ? SERVICE : virtualIp));
+    return new GoClient(this, port, Api.proxy(node, port));
+  }
+
+  void stop(int port) {
+    var _ = shell("kill -s KILL $(cat %1$s/%2$d.pid); rm %1$s/%2$d.pid".formatted(FOLDER, port));
+  }
+
+  /** Returns the lines of a process's log that match an extended regular expression. */
+  List<String> log(int port, String pattern) {
+    return shell("sed -En '/%s/p' %s/%d.log".formatted(pattern, FOLDER, port)).lines().toList();
+  }
+
+  private String shell(String script) {
+    return cluster.exec(node, "bash", "-ec", script).orThrow("the clients on " + node.name());
+  }
+
+  @Override
+  public void close() {
+    var _ = shell(REMOVE);
+  }
+}
