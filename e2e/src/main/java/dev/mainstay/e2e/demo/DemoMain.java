@@ -6,6 +6,10 @@ import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NewCluster;
+import dev.mainstay.e2e.clients.Ending;
+import dev.mainstay.e2e.clients.RealClients;
+import dev.mainstay.e2e.clients.Route;
+import dev.mainstay.e2e.clients.Watch;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -18,7 +22,8 @@ import java.util.List;
 
 /**
  * Creates a cluster, installs Mainstay, kills the node that holds the virtual IP, and prints the
- * outage as measured by a probe and by Mainstay.
+ * time that a real watch was deaf, and the outage of new connections as measured by a probe and by
+ * Mainstay.
  */
 public final class DemoMain {
   private static final String NAME = "demo";
@@ -67,26 +72,47 @@ public final class DemoMain {
     Failover reported;
     Instant killed;
     LabNode holder = mainstay.holder();
-    try (OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start()) {
+    LabNode worker = cluster.node("worker-1");
+    LabNode survivor = cluster.others(holder).getFirst();
+    boolean leaderDies = mainstay.etcdLeader().equals(holder);
+    String deaf;
+    try (var clients =
+            RealClients.on(cluster, worker, mainstay.virtualIp(), Mainstay.PORT, survivor);
+        OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start()) {
+      Watch watch = clients.busyWatch(clients.connect(Route.HOST));
       long known = Failovers.total(mainstay.endpoint());
       step(
-          "Killing %s, which holds %s, while a probe asks 50 times a second"
+          "Killing %s, which holds %s, while worker-1 has a watch open and a probe connects 50 times a second"
               .formatted(holder.name(), mainstay.virtualIp()));
-      killed = cluster.faults().killNode(holder);
+      clients.awaitSteady();
+      killed = cluster.faults().killNode(holder, clients::faultBegan);
       // We call kubectl only after the failover, because until then the nodes need the CPU.
       probe.awaitQuiet(Duration.ofSeconds(3), Duration.ofMinutes(1));
       seen = probe.stop();
+      if (!clients.awaitWorking(LONG)) {
+        throw new LabException("the watch on worker-1 gets no events any more");
+      }
+      deaf =
+          "%s (%s%s)"
+              .formatted(
+                  clients.gap(watch).text(),
+                  ending(watch.ending()),
+                  leaderDies
+                      ? "; etcd's leader died too, and no write succeeded for "
+                          + clients.etcdGap().text()
+                      : "");
       reported = mainstay.awaitFailover(known, LONG);
     }
     mainstay.awaitTolerance(0, LONG);
     mainstay.awaitEtcdState("AtRisk", LONG);
-    Instant renewed = Leases.awaitRenewal(cluster, cluster.node("worker-1"), killed);
+    Instant renewed = Leases.awaitRenewal(cluster, worker, killed);
     step("After the loss: kubectl get cpep,etcdtopo");
     print(mainstay.tables());
     print(
         """
         new holder              %s (was %s, cause %s)
-        outage, by the probe    %d ms (%s)
+        a real watch was deaf   %s
+        new connections failed  %d ms (%s)
         outage, on the resource %s (seen by %s)
         etcd may still lose     0 members (was 1)
         worker-1 and kubectl    go on with the same kubeconfig; worker-1 renewed its Lease at %s
@@ -95,6 +121,7 @@ public final class DemoMain {
                 reported.to(),
                 reported.from(),
                 reported.cause(),
+                deaf,
                 seen.longestOutageMillis(),
                 seen.summary(),
                 reported.outageMillis() == null
@@ -121,6 +148,15 @@ public final class DemoMain {
           bash e2e/lab/lab.sh --name demo down
         """
             .formatted(kubeconfig, Checkout.root().resolve("e2e/target/bin")));
+  }
+
+  private static String ending(Ending ending) {
+    return switch (ending) {
+      case RESET -> "its connection was reset";
+      case PING -> "it waited for its own ping";
+      case CLOSED -> "its connection was closed";
+      case NONE -> "its connection stayed open";
+    };
   }
 
   private void step(String text) {
