@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test e2e-all verify demo bench bench-failover bench-throughput bench-etcd bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images push push-chart bundle release test e2e-all verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -31,13 +31,16 @@ e2e-all: ## every e2e, also those that take minutes each: the whole fault suite;
 verify: ## without a cluster, in about ten minutes on two cores: format, static checks, unit tests
 	@bash $(LAB)/run.sh ./mvnw -B -ntp verify -DskipITs
 
-demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; ends with both figures
+demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch and new connections waited
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.demo.DemoMain
 
 bench: ## the fault table of Mainstay and the footprint of operator and node agent, also with 5 000 Nodes; about 35 minutes (ARGS=--anew to measure again)
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain $(ARGS)
 
-bench-failover: ## every profile and peer, 10 to 30 runs each; two hours and more, goes on where it was stopped (ARGS="--minutes 20")
+bench-clients: ## how long watches, kubelet and kube-proxy do not work after a fault, beside two peers; over an hour, goes on where it was stopped (ARGS="--rows mainstay-balanced")
+	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset clients $(ARGS)
+
+bench-failover: ## how long new connections fail: every profile with 10 runs, every peer with 5; two hours and more, goes on where it was stopped (ARGS="--minutes 20")
 	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset failover $(ARGS)
 
 bench-throughput: ## what HAProxy in the path costs, and what it carries; about 15 minutes

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The runs that are still to be measured.
@@ -71,6 +72,17 @@ record Agenda(List<Todo> todo, List<RowKey> replaced) {
 
   List<Todo> of(MeasuredSystem system) {
     return todo.stream().filter(t -> t.key().system() == system).toList();
+  }
+
+  /** One run. {@code number} counts from 1 in its row. */
+  record Turn(Todo row, int number) {}
+
+  /** Returns a system's runs with the rows taking turns, so that a stopped series has all rows. */
+  List<Turn> roundRobin(MeasuredSystem system) {
+    return of(system).stream()
+        .flatMap(t -> IntStream.rangeClosed(t.have() + 1, t.wanted()).mapToObj(n -> new Turn(t, n)))
+        .sorted(Comparator.comparingInt(Turn::number))
+        .toList();
   }
 
   int runs() {

@@ -3,9 +3,11 @@ package dev.mainstay.e2e.bench;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.bench.Agenda.Current;
 import dev.mainstay.e2e.bench.Agenda.Todo;
+import dev.mainstay.e2e.bench.Agenda.Turn;
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.result.AgentFigures;
 import dev.mainstay.e2e.bench.result.BenchFiles;
+import dev.mainstay.e2e.bench.result.ClientsSection;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
 import dev.mainstay.e2e.bench.result.Machine;
@@ -35,11 +37,15 @@ public final class BenchMain {
   private final Machine machine = Machine.now();
   private final Map<MeasuredSystem, Current> current = new EnumMap<>(MeasuredSystem.class);
   private final long started = System.nanoTime();
+  private final boolean clients;
+  private final String file;
   private FaultTable table;
 
   private BenchMain(BenchOptions options) {
     this.options = options;
-    this.table = files.failover();
+    this.clients = options.preset() == Preset.CLIENTS;
+    this.file = clients ? BenchFiles.CLIENTS : BenchFiles.FAILOVER;
+    this.table = files.table(file);
   }
 
   /** Exit code 0 when everything was measured, 1 if the lab failed, 2 for wrong options. */
@@ -67,8 +73,8 @@ public final class BenchMain {
     if (!options.render()) {
       measure();
     }
-    if (options.render() || options.preset() == Preset.FAILOVER) {
-      files.writePage(page, table);
+    if (options.render() || options.preset() != Preset.QUICK) {
+      files.writePage(page);
       System.out.println("Page: " + page);
     }
   }
@@ -77,28 +83,30 @@ public final class BenchMain {
     Agenda agenda = Agenda.of(options.runs(), options.anew(), table, this::current);
     for (RowKey key : agenda.replaced()) {
       System.out.printf(
-          "%s: the runs in failover.json are not continued (%s)%n",
-          key.label(), options.anew() ? "--anew" : "another machine, image or configuration");
+          "%s: the runs in %s are not continued (%s)%n",
+          key.label(), file, options.anew() ? "--anew" : "another machine, image or configuration");
     }
     System.out.printf(
         "%d runs to take in %d rows, about %d min; load average %s%n",
         agenda.runs(), agenda.todo().size(), agenda.rest(table).toMinutes(), Machine.load());
     if (!agenda.replaced().isEmpty()) {
-      files.keepPrevious();
+      files.keepPrevious(file);
       agenda.replaced().forEach(key -> table = table.without(key));
     }
-    if (!agenda.todo().isEmpty()) {
-      KubeadmCluster cluster = start(agenda);
+    if (clients) {
+      agenda.systems().forEach(system -> measureClients(system, agenda));
+    } else if (!agenda.todo().isEmpty()) {
+      KubeadmCluster cluster = start(agenda.systems());
       for (MeasuredSystem system : agenda.systems()) {
         if (!timeIsUp()) {
           measure(system, agenda, cluster);
         }
       }
     }
+    FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
-        "%n%s%n%s%nMachine: %s; load average %s. Files: %s%n",
-        table.only(options.runs().keySet()).text(),
-        Method.TEXT,
+        "%n%s%nMachine: %s; load average %s. Files: %s%n",
+        clients ? ClientsSection.tables(wanted) : wanted.text() + "\n" + Method.TEXT,
         machine.text(),
         Machine.load(),
         files.folder());
@@ -109,15 +117,13 @@ public final class BenchMain {
         system, s -> new Current(s.configuration(), Testbed.of(machine, s)));
   }
 
-  private KubeadmCluster start(Agenda agenda) {
+  private KubeadmCluster start(List<MeasuredSystem> systems) {
     var builder =
         KubeadmCluster.named(NAME)
             .controlPlaneNodes(3)
+            .workers(clients ? 1 : 0)
             .images(
-                agenda.systems().stream()
-                    .flatMap(system -> system.images().stream())
-                    .distinct()
-                    .toList());
+                systems.stream().flatMap(system -> system.images().stream()).distinct().toList());
     return (options.keep() ? builder.keepRunning() : builder).start();
   }
 
@@ -166,19 +172,37 @@ public final class BenchMain {
           key.scenario().movesAddress()
               ? FaultRun.punctual(() -> printIfLate(key, measurement.take(key.scenario(), fault)))
               : measurement.take(key.scenario(), fault);
-      table =
-          table.with(
-              key, current(key.system()).configuration(), current(key.system()).testbed(), run);
-      files.write(table);
-      System.out.printf(
-          "%s run %d/%d: %s; %d min since the start, about %d min to go%n",
-          key.label(),
-          i + 1,
-          todo.wanted(),
-          run.text(),
-          elapsed().toMinutes(),
-          agenda.rest(table).toMinutes());
+      add(new Turn(todo, i + 1), run, agenda);
     }
+  }
+
+  /** Each system gets a new cluster, because it changes the worker and the API servers. */
+  private void measureClients(MeasuredSystem system, Agenda agenda) {
+    if (timeIsUp()) {
+      return;
+    }
+    System.out.println(system.label() + ": " + current(system).configuration());
+    ClientsLab lab = ClientsLab.install(system, start(List.of(system)));
+    for (Turn turn : agenda.roundRobin(system)) {
+      if (!timeIsUp()) {
+        add(turn, lab.take(turn.row().key().scenario(), turn.number()), agenda);
+      }
+    }
+  }
+
+  private void add(Turn turn, FaultRun run, Agenda agenda) {
+    RowKey key = turn.row().key();
+    Current measured = current(key.system());
+    table = table.with(key, measured.configuration(), measured.testbed(), run);
+    files.write(file, table);
+    System.out.printf(
+        "%s run %d/%d: %s; %d min since the start, about %d min to go%n",
+        key.label(),
+        turn.number(),
+        turn.row().wanted(),
+        run.text(),
+        elapsed().toMinutes(),
+        agenda.rest(table).toMinutes());
   }
 
   /**

@@ -86,7 +86,7 @@ public final class IdleMain {
       }
       installation.remove();
     }
-    files.writePage(Checkout.root().resolve("docs/benchmarks.md"), files.failover());
+    files.writePage(Checkout.root().resolve("docs/benchmarks.md"));
     System.out.printf("%n%s%nFiles: %s%n", IdleSection.of(table), files.folder());
   }
 

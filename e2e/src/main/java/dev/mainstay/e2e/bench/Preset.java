@@ -15,7 +15,9 @@ enum Preset {
   /** For {@code make bench}: Mainstay with the profile of the sample, in half an hour. */
   QUICK,
   /** For {@code make bench-failover}: all systems, in several hours. */
-  FAILOVER;
+  FAILOVER,
+  /** For {@code make bench-clients}: real clients with Mainstay and two competitors. */
+  CLIENTS;
 
   SortedMap<RowKey, Integer> runs() {
     SortedMap<RowKey, Integer> runs = new TreeMap<>();
@@ -32,15 +34,24 @@ enum Preset {
     return switch (this) {
       case QUICK -> key.system() == MeasuredSystem.MAINSTAY_BALANCED ? quick(key.scenario()) : 0;
       case FAILOVER -> failover(key);
+      case CLIENTS -> clients(key);
     };
   }
 
   /** A profile only sets VRRP timers. If no address moves, measuring one profile is enough. */
   private static int failover(RowKey key) {
-    if (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile()) {
+    if (key.scenario().onlyWithClients()
+        || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
     }
-    return key.system().mainstay() && key.scenario() == Scenario.NODE_KILL ? 30 : 10;
+    return key.system().competitor() ? 5 : 10;
+  }
+
+  private static int clients(RowKey key) {
+    if (!key.scenario().withClients() || !MeasuredSystem.WITH_CLIENTS.contains(key.system())) {
+      return 0;
+    }
+    return key.system().competitor() ? 3 : 10;
   }
 
   private static int quick(Scenario scenario) {
@@ -48,7 +59,7 @@ enum Preset {
       case NODE_KILL -> 10;
       case API_SERVER_KILL, HAPROXY_KILL, KEEPALIVED_KILL -> 5;
       case SWITCHOVER, ROLLOUT -> 3;
-      case UPGRADE -> 0;
+      case UPGRADE, OTHER_NODE_KILL, ETCD_STOP -> 0;
     };
   }
 

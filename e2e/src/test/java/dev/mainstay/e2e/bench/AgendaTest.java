@@ -45,6 +45,17 @@ class AgendaTest {
   }
 
   @Test
+  void rowsTakeTurnsAndTheOneWithFewestRunsBegins() {
+    // Given
+    Agenda agenda = agenda(Map.of(BALANCED_KILL, 4, BALANCED_ROLLOUT, 4), false, SAME);
+
+    // When, Then
+    assertThat(agenda.roundRobin(MeasuredSystem.MAINSTAY_BALANCED))
+        .extracting(turn -> turn.row().key().scenario().label() + " " + turn.number())
+        .containsExactly("rollout 2", "node-kill 3", "rollout 3", "node-kill 4", "rollout 4");
+  }
+
+  @Test
   void anewDropsOnlyRowsToMeasure() {
     // When
     Agenda agenda = agenda(Map.of(BALANCED_KILL, 2), true, SAME);

@@ -55,16 +55,25 @@ class BenchOptionsTest {
 
     // Then
     assertThat(RowKey.all())
-        .filteredOn(key -> !runs.containsKey(key))
+        .filteredOn(key -> !runs.containsKey(key) && !key.scenario().onlyWithClients())
         .containsExactlyInAnyOrder(
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.API_SERVER_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.HAPROXY_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.ROLLOUT));
-    assertThat(runs.get(new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.NODE_KILL)))
-        .isEqualTo(30);
-    assertThat(runs.get(new RowKey(MeasuredSystem.MAINSTAY_BALANCED, Scenario.NODE_KILL)))
-        .isEqualTo(30);
-    assertThat(runs.values()).filteredOn(n -> n != 30).hasSize(23).containsOnly(10);
+    assertThat(runs)
+        .hasSize(25)
+        .allSatisfy((key, n) -> assertThat(n).isEqualTo(key.system().competitor() ? 5 : 10));
+  }
+
+  @Test
+  void clientsPresetHasTenRunsForMainstayAndThreeForCompetitors() {
+    // When, Then
+    assertThat(shown(parse("--preset clients", null, null)))
+        .isEqualTo(
+            "node-kill=10 switchover=10 other-node-kill=10 etcd-stop=10"
+                + " kube-vip-default/node-kill=3 kube-vip-default/other-node-kill=3"
+                + " kube-vip-default/etcd-stop=3 kubeadm-document/node-kill=3"
+                + " kubeadm-document/other-node-kill=3 kubeadm-document/etcd-stop=3");
   }
 
   @ParameterizedTest
@@ -81,8 +90,8 @@ class BenchOptionsTest {
           --rows node-kill --runs node-kill=2              |           | node-kill=30            | node-kill=2
           --rows rollout --runs mainstay-balanced=7        |           |                         | rollout=7
           --rows mainstay-balanced/rollout                 |           |                         | rollout=3
-          --preset failover --rows kube-vip-tuned          |           | kube-vip-tuned/node-kill=4 | kube-vip-tuned/node-kill=4 kube-vip-tuned/api-server-kill=10
-          --preset failover --rows keepalived-kill         |           | mainstay-fast=0         | keepalived-kill=10 kubeadm-document/keepalived-kill=10
+          --preset failover --rows kube-vip-tuned          |           | kube-vip-tuned/node-kill=4 | kube-vip-tuned/node-kill=4 kube-vip-tuned/api-server-kill=5
+          --preset failover --rows keepalived-kill         |           | mainstay-fast=0         | keepalived-kill=10 kubeadm-document/keepalived-kill=5
           """)
   void optionsOverrideEnvironmentAndPreset(String options, String rows, String runs, String shown) {
     // When, Then
@@ -108,7 +117,7 @@ class BenchOptionsTest {
           OPTIONS                              | RUNS         | MESSAGE
           --runs                               |              | --runs needs a value
           --fast                               |              | Unknown option --fast
-          --preset slow                        |              | --preset: there is no "slow". There are quick, failover.
+          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients.
           --minutes 0                          |              | --minutes: "0" is not a number
           --runs node-kill                     |              | --runs: "node-kill" is not ROW=N
           --runs node-kill=-1                  |              | --runs: "node-kill=-1" is not ROW=N

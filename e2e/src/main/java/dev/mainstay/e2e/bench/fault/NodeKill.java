@@ -12,6 +12,11 @@ public record NodeKill(KubeadmCluster cluster) implements Fault {
   }
 
   @Override
+  public void strike(LabNode holder, Runnable inPlace) {
+    cluster.faults().killNode(holder, inPlace);
+  }
+
+  @Override
   public Duration untilReported() {
     return Duration.ofMinutes(1);
   }

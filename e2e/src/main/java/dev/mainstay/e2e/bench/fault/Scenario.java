@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** What happens to the holder of the virtual IP, in the order of measuring. */
+/** The faults, in the order of measuring. */
 public enum Scenario {
   /** The holder's node loses its power. */
   NODE_KILL("node-kill", 1, 80),
@@ -19,7 +19,11 @@ public enum Scenario {
   /** The operator rolls out new HAProxy settings. This replaces six pods and moves no address. */
   ROLLOUT("rollout", 5, 70),
   /** The operator rolls out a new image. This replaces nine pods and moves the address once. */
-  UPGRADE("upgrade", 5, 110);
+  UPGRADE("upgrade", 5, 110),
+  /** A control-plane node that is not the holder loses its power. */
+  OTHER_NODE_KILL("other-node-kill", 5, 60),
+  /** The etcd member on the holder is killed and stays down. */
+  ETCD_STOP("etcd-stop", 5, 50);
 
   private final String label;
   private final int timeoutSeconds;
@@ -43,6 +47,16 @@ public enum Scenario {
    */
   public boolean movesAddress() {
     return timeoutSeconds == 1;
+  }
+
+  /** Whether it is measured with real clients. */
+  public boolean withClients() {
+    return this == NODE_KILL || this == SWITCHOVER || onlyWithClients();
+  }
+
+  /** Whether it is left out of the table of new connections. */
+  public boolean onlyWithClients() {
+    return this == OTHER_NODE_KILL || this == ETCD_STOP;
   }
 
   /** Whether keepalived's timers influence the result. */

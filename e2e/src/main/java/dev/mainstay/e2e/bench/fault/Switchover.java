@@ -11,6 +11,26 @@ public record Switchover(Mainstay mainstay) implements Fault {
   public void strike(LabNode holder) {
     LabNode target = mainstay.cluster().others(holder).getFirst();
     mainstay.requestSwitchover(target);
+    awaitReported(target);
+  }
+
+  /** The switchover is in place when the old holder has lost the address. */
+  @Override
+  public void strike(LabNode holder, Runnable inPlace) {
+    LabNode target = mainstay.cluster().others(holder).getFirst();
+    mainstay.requestSwitchover(target);
+    String script =
+        "while [ -n \"$(ip -o address show dev eth0 to %s)\" ]; do sleep 0.03; done"
+            .formatted(mainstay.virtualIp());
+    mainstay
+        .cluster()
+        .exec(holder, "sh", "-c", script)
+        .orThrow("waiting until " + holder.name() + " has lost the address");
+    inPlace.run();
+    awaitReported(target);
+  }
+
+  private void awaitReported(LabNode target) {
     Waiting.until(
         "the address is on " + target.name(),
         Duration.ofMinutes(1),

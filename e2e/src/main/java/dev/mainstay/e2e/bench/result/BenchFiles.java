@@ -17,14 +17,19 @@ import java.util.Optional;
  * @param folder is created if it does not exist
  */
 public record BenchFiles(Path folder) {
-  private static final String FAILOVER = "failover.json";
+  /** The table of new connections. */
+  public static final String FAILOVER = "failover.json";
+
+  /** The table of real clients. */
+  public static final String CLIENTS = "clients.json";
+
   private static final String THROUGHPUT = "throughput.json";
   private static final String IDLE = "idle.json";
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-  public void write(FaultTable table) {
-    write(folder.resolve(FAILOVER), json(table.rows()));
+  public void write(String name, FaultTable table) {
+    write(folder.resolve(name), json(table.rows()));
   }
 
   public void write(OperatorFigures figures) {
@@ -48,8 +53,8 @@ public record BenchFiles(Path folder) {
   }
 
   /** Returns the fault table that was measured before, or an empty one. */
-  public FaultTable failover() {
-    Path file = folder.resolve(FAILOVER);
+  public FaultTable table(String name) {
+    Path file = folder.resolve(name);
     if (!Files.exists(file)) {
       return FaultTable.EMPTY;
     }
@@ -64,14 +69,14 @@ public record BenchFiles(Path folder) {
   }
 
   /** Copies the file with the fault table, because the next table replaces some of its rows. */
-  public void keepPrevious() {
+  public void keepPrevious(String name) {
     try {
       Files.copy(
-          folder.resolve(FAILOVER),
-          folder.resolve("failover-previous.json"),
+          folder.resolve(name),
+          folder.resolve(name.replace(".json", "-previous.json")),
           StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new LabException("cannot copy " + FAILOVER + " in " + folder, e);
+      throw new LabException("cannot copy " + name + " in " + folder, e);
     }
   }
 
@@ -99,13 +104,15 @@ public record BenchFiles(Path folder) {
   }
 
   /**
-   * Writes {@code docs/benchmarks.md} from the fault table and the other files. A section without
-   * measured figures keeps its text, because it may come from another machine.
+   * Writes {@code docs/benchmarks.md} and its chart from the files. A section without measured
+   * figures keeps its text, because it may come from another machine.
    */
-  public void writePage(Path page, FaultTable table) {
+  public void writePage(Path page) {
+    FaultTable clients = table(CLIENTS);
+    ClientsChart.of(clients).ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
     try {
       String before = Files.exists(page) ? Files.readString(page) : "";
-      write(page, BenchmarksPage.of(before, table, throughput(), idle()));
+      write(page, BenchmarksPage.of(before, table(FAILOVER), throughput(), idle(), clients));
     } catch (IOException e) {
       throw new LabException("cannot read " + page, e);
     }

@@ -1,10 +1,13 @@
 package dev.mainstay.e2e.bench.result;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.mainstay.e2e.clients.Gap;
 import dev.mainstay.e2e.lab.OutageReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param over false if the service was still unavailable at the end of the run
  * @param attempts how often the run was measured; only the last measurement counts
  * @param elapsedSeconds length of the whole run, including the repair
+ * @param clients what real clients noticed; null if the run had none
  */
 @JsonPropertyOrder({
   "at",
@@ -33,7 +37,8 @@ import org.jspecify.annotations.Nullable;
   "latenessMs",
   "over",
   "attempts",
-  "elapsedSeconds"
+  "elapsedSeconds",
+  "clients"
 })
 public record FaultRun(
     String at,
@@ -46,7 +51,8 @@ public record FaultRun(
     long latenessMs,
     boolean over,
     int attempts,
-    long elapsedSeconds) {
+    long elapsedSeconds,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients) {
 
   /**
    * More than two intervals of the probe. If an attempt starts later, the machine was overloaded.
@@ -73,7 +79,8 @@ public record FaultRun(
         seen.maxLatenessMillis(),
         seen.outages().stream().allMatch(OutageReport.Outage::over),
         1,
-        elapsed.toSeconds());
+        elapsed.toSeconds(),
+        null);
   }
 
   /** Returns whether the probe was late. The figures are then doubtful. */
@@ -95,10 +102,22 @@ public record FaultRun(
       run = measure.get();
       attempts++;
     }
-    return run.after(attempts);
+    return run.with(attempts, run.clients);
   }
 
-  private FaultRun after(int count) {
+  /** Returns the run with the times of its real clients. */
+  public FaultRun with(ClientTimes times) {
+    return with(attempts, times);
+  }
+
+  /** Returns how long this kind of client did not work; empty if the run had none. */
+  Optional<Gap> gap(ClientKind kind) {
+    return kind == ClientKind.NEW_CONNECTIONS
+        ? Optional.of(new Gap(outageMs, over))
+        : Optional.ofNullable(clients).map(times -> times.gaps().get(kind));
+  }
+
+  private FaultRun with(int count, @Nullable ClientTimes times) {
     return new FaultRun(
         at,
         outageMs,
@@ -110,23 +129,25 @@ public record FaultRun(
         latenessMs,
         over,
         count,
-        elapsedSeconds);
+        elapsedSeconds,
+        times);
   }
 
   /** Returns one line for the console. */
   public String text() {
-    return "outage %5d ms, the last failure after %5d ms, %4d of %5d failed, %d in hand%s, probe late by %3d ms%s, %d s"
-        .formatted(
-            outageMs,
-            disturbedMs,
-            failed,
-            requests,
-            inHand,
-            reportedMs == null ? "" : ", reported " + reportedMs + " ms",
-            latenessMs,
-            (late() ? " (starved)" : "")
-                + (attempts > 1 ? ", attempt " + attempts : "")
-                + (over ? "" : ", NOT OVER"),
-            elapsedSeconds);
+    return "outage %5d ms, the last failure after %5d ms, %4d of %5d failed, %d in flight%s, probe late by %3d ms%s, %d s"
+            .formatted(
+                outageMs,
+                disturbedMs,
+                failed,
+                requests,
+                inHand,
+                reportedMs == null ? "" : ", reported " + reportedMs + " ms",
+                latenessMs,
+                (late() ? " (starved)" : "")
+                    + (attempts > 1 ? ", attempt " + attempts : "")
+                    + (over ? "" : ", NOT OVER"),
+                elapsedSeconds)
+        + (clients == null ? "" : "; " + clients.text());
   }
 }

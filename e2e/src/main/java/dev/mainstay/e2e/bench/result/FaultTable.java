@@ -46,6 +46,14 @@ public record FaultTable(List<FaultTableRow> rows) {
         rows.stream().filter(row -> row.key().filter(keys::contains).isPresent()).toList());
   }
 
+  /** Describes the machines on which the rows were measured. */
+  String machines() {
+    return rows.stream()
+        .map(row -> row.testbed().machine().text())
+        .distinct()
+        .collect(Collectors.joining(", and on "));
+  }
+
   /** Returns the table as text, with explanations. */
   public String text() {
     StringBuilder text = new StringBuilder();
@@ -57,7 +65,7 @@ public record FaultTable(List<FaultTableRow> rows) {
             "runs",
             "requests",
             "failed",
-            "in hand",
+            "in flight",
             "min",
             "median",
             "p99",
@@ -130,6 +138,6 @@ public record FaultTable(List<FaultTableRow> rows) {
   }
 
   private static String line(Object... cells) {
-    return "%-17s %-13s %-16s %5s %9s %7s %7s %9s %9s %9s %13s  %s%n".formatted(cells);
+    return "%-17s %-13s %-16s %5s %9s %7s %9s %9s %9s %9s %13s  %s%n".formatted(cells);
   }
 }

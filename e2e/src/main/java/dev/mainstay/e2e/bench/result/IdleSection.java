@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** Writes the page's section about the CPU usage at rest. Pure. */
+/** Writes the page's section about the CPU usage while idle. Pure. */
 public final class IdleSection {
-  static final String HEADING = "## At rest";
+  static final String HEADING = "## Idle";
   private static final String ONE_ENDPOINT = MeasuredSystem.MAINSTAY_BALANCED.provider();
 
   /** Provider of the rows that were measured with a second ControlPlaneEndpoint. */
@@ -64,9 +64,8 @@ public final class IdleSection {
               .distinct()
               .toList();
       text.append(
-          "- %s on %s, for %d s, beginning %d s after the installation: %s\n"
+          "- Measured with `make bench-idle` on %s, for %d s, beginning %d s after the installation: %s\n"
               .formatted(
-                  taken.date(),
                   taken.machine().text(),
                   taken.measureSeconds(),
                   taken.settleSeconds(),

@@ -4,20 +4,20 @@ package dev.mainstay.e2e.bench.result;
 public final class Method {
   public static final String TEXT =
       """
-      A probe outside the cluster, on the same layer 2, opens a new TLS connection to the virtual
-      address every 20 ms and asks for /version, at its own pace whatever became of the attempts
-      before. An attempt may take 1 s where the address moves without a hand-over (node-kill,
-      keepalived-kill), elsewhere 5 s. The time of a run is its longest outage: start of the first
-      failed attempt to start of the first good one; 0 when nothing failed. Disturbed is the time
-      from the first failed attempt to the first good one after the last failure: longer where good
-      and failed attempts alternate. In hand are those of the failed that were begun before the
-      probe's machine turned to another node, by its ARP table: their packets go to a node that does
-      not know them. A run begins in a whole cluster and ends in one. The fault is done to the node
-      that has the address.
-      A profile sets VRRP's timers and nothing else, so Fast has rows where they count. A roll-out
-      replaces the six pods of HAProxy, an upgrade all nine, and hands the address over once.
-      Reported is what Mainstay itself writes on its resource, seen by its own probes.
-      Three-node kubeadm cluster with stacked etcd, its nodes containers on one bridge.
+      The cluster has three kubeadm nodes with stacked etcd. They are containers on one bridge. Each run begins and ends
+      with a healthy cluster, and the fault hits the node that has the virtual IP.
+
+      - A **probe** outside the cluster, on the same layer 2, opens a new TLS connection to the virtual IP every 20 ms and
+        requests `/version`. It does not wait for earlier requests. The timeout is 1 s for node-kill and keepalived-kill,
+        and 5 s otherwise.
+      - The time of a run is its longest **outage**, from the start of the first failed request to the start of the next
+        good one. It is 0 if nothing failed.
+      - **Disturbed** is the time from the first failed request to the first good one after the last failure. It is longer
+        than the outage if good and failed requests alternate.
+      - **In flight** are the failed requests that began before the probe's ARP table changed to the new holder.
+      - **Reported** is the outage that Mainstay measures with its own probes and writes into its status.
+      - A profile only sets VRRP's timers, so Fast has rows only where they matter. A rollout replaces the six pods of
+        HAProxy. An upgrade replaces all nine pods and moves the address once.
       """;
 
   private Method() {}

@@ -14,6 +14,11 @@ final class Percentile {
    * @param percent 0 to 100
    */
   static long of(Collection<Long> values, int percent) {
+    return among(values, percent);
+  }
+
+  /** Does the same for other values than numbers. */
+  static <T extends Comparable<T>> T among(Collection<T> values, int percent) {
     if (values.isEmpty() || percent < 0 || percent > 100) {
       throw new IllegalArgumentException(values.size() + " values, " + percent + " %");
     }

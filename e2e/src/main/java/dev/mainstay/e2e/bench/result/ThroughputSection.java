@@ -13,7 +13,7 @@ public final class ThroughputSection {
 
   public static String of(Throughput seen) {
     var text = new StringBuilder(HEADING + "\n\n");
-    text.append("Taken ").append(seen.at()).append(" on ");
+    text.append("Measured with `make bench-throughput` on ");
     text.append(seen.testbed().machine().text()).append(", profile Balanced.\n\n");
     text.append(costs(seen));
     text.append('\n').append(rollOut(seen.rollOut())).append('\n').append(watches(seen.watches()));
@@ -24,12 +24,12 @@ public final class ThroughputSection {
     var text = new StringBuilder();
     text.append(
         """
-        The same load by turns on the holder's API server (6443) and on the virtual address, where HAProxy
+        The same load goes alternately to the holder's API server (6443) and to the virtual IP, where HAProxy
         spreads it over three API servers. `GET /version`; a new connection includes its TLS handshake. CPU is of both
-        HAProxy processes of the holder: what they use in the turns without load, for health checks and probes, and what a
+        HAProxy processes of the holder: what they use while idle, for health checks and probes, and what a
         load adds to it.
 
-        | load | per second | direct median | p99 | failed | through HAProxy median | p99 | failed | added median | added p99 | cores at rest | CPU seconds for 10 000 |
+        | load | per second | direct median | p99 | failed | through HAProxy median | p99 | failed | added median | added p99 | idle cores | CPU seconds for 10 000 |
         |---|---|---|---|---|---|---|---|---|---|---|---|
         """);
     for (Cost cost : seen.costs()) {
@@ -78,8 +78,8 @@ public final class ThroughputSection {
 
   private static String watches(Watches seen) {
     return """
-    **Held watches.** %d of %d watch connections opened and held through the virtual address; %d lost in a
-    minute at rest, %d while the operator rolled other settings of HAProxy out: a replaced process ends what is
+    **Held watches.** %d of %d watch connections opened and held through the virtual IP; %d lost in a
+    minute while idle, %d while the operator rolled other settings of HAProxy out: a replaced process ends what is
     still open after 50 s (`hard-stop-after`). %d of %d new connections failed meanwhile. Both HAProxy processes
     of the holder: %s MiB before, %s MiB with all of them, %s KiB for each.
     """

@@ -1,5 +1,6 @@
 package dev.mainstay.e2e.bench.system;
 
+import dev.mainstay.e2e.bench.fault.EtcdStop;
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.NodeKill;
 import dev.mainstay.e2e.bench.fault.ProcessKill;
@@ -92,7 +93,8 @@ final class BgpInstallation implements Installation {
   @Override
   public List<Fault> faults(Scenario scenario) {
     return switch (scenario) {
-      case NODE_KILL -> List.of(new NodeKill(cluster));
+      case NODE_KILL, OTHER_NODE_KILL -> List.of(new NodeKill(cluster));
+      case ETCD_STOP -> List.of(new EtcdStop(cluster));
       case API_SERVER_KILL -> List.of(ProcessKill.apiServer(cluster));
       case HAPROXY_KILL, KEEPALIVED_KILL, SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
     };

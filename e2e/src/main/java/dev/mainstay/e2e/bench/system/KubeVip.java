@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.system;
 
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.NextImage;
+import dev.mainstay.e2e.bench.fault.EtcdStop;
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.NodeKill;
 import dev.mainstay.e2e.bench.fault.ProcessKill;
@@ -149,7 +150,8 @@ public final class KubeVip extends Competitor {
   @Override
   public List<Fault> faults(Scenario scenario) {
     return switch (scenario) {
-      case NODE_KILL -> List.of(new NodeKill(cluster()));
+      case NODE_KILL, OTHER_NODE_KILL -> List.of(new NodeKill(cluster()));
+      case ETCD_STOP -> List.of(new EtcdStop(cluster()));
       case API_SERVER_KILL -> List.of(ProcessKill.apiServer(cluster()));
       case HAPROXY_KILL, KEEPALIVED_KILL, SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
     };

@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
+import dev.mainstay.e2e.bench.fault.EtcdStop;
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.NodeKill;
 import dev.mainstay.e2e.bench.fault.ProcessKill;
@@ -119,7 +120,8 @@ public final class MainstayInstallation implements Installation {
   @Override
   public List<Fault> faults(Scenario scenario) {
     return switch (scenario) {
-      case NODE_KILL -> List.of(new NodeKill(cluster));
+      case NODE_KILL, OTHER_NODE_KILL -> List.of(new NodeKill(cluster));
+      case ETCD_STOP -> List.of(new EtcdStop(cluster));
       case API_SERVER_KILL -> List.of(ProcessKill.apiServer(cluster));
       case HAPROXY_KILL ->
           List.of(ProcessKill.twin(cluster, "9441"), ProcessKill.twin(cluster, "9442"));

@@ -17,6 +17,10 @@ public enum MeasuredSystem {
   KUBE_VIP_TUNED("kube-vip-tuned", "kube-vip-manifest", "tuned"),
   KUBEADM_DOCUMENT("kubeadm-document", "kubeadm-document", "as documented");
 
+  /** The systems that are measured with real clients. */
+  public static final List<MeasuredSystem> WITH_CLIENTS =
+      List.of(MAINSTAY_BALANCED, KUBE_VIP_DEFAULT, KUBEADM_DOCUMENT);
+
   private final String label;
   private final String provider;
   private final String profile;
@@ -83,12 +87,22 @@ public enum MeasuredSystem {
   /** Whether the scenario applies. For example, kube-vip has no HAProxy that could be killed. */
   public boolean supports(Scenario scenario) {
     return switch (scenario) {
-      case NODE_KILL, API_SERVER_KILL -> true;
+      case NODE_KILL, API_SERVER_KILL, OTHER_NODE_KILL, ETCD_STOP -> true;
       case HAPROXY_KILL -> mainstay() || this == MAINSTAY_KUBE_VIP || this == KUBEADM_DOCUMENT;
       case SWITCHOVER -> mainstay() || this == MAINSTAY_KUBE_VIP;
       case KEEPALIVED_KILL -> mainstay() || this == KUBEADM_DOCUMENT;
       case ROLLOUT, UPGRADE -> mainstay();
     };
+  }
+
+  /** Whether clients of the virtual IP reach all API servers, and not only the holder's. */
+  public boolean balancesLoad() {
+    return this != KUBE_VIP_DEFAULT && this != KUBE_VIP_TUNED;
+  }
+
+  /** Whether it works without Mainstay. */
+  public boolean competitor() {
+    return this == KUBE_VIP_DEFAULT || this == KUBE_VIP_TUNED || this == KUBEADM_DOCUMENT;
   }
 
   /** Whether it is Mainstay with its default provider. */

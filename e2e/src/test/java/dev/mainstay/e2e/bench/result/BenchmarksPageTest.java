@@ -13,7 +13,6 @@ import dev.mainstay.e2e.bench.result.Throughput.Side;
 import dev.mainstay.e2e.bench.result.Throughput.Watches;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -38,53 +37,56 @@ class BenchmarksPageTest {
   @Test
   void tableContainsEveryMeasuredRow() {
     // When
-    String page = BenchmarksPage.of("", TABLE, Optional.empty(), IdleTable.EMPTY);
+    String page = BenchmarksPage.of("", TABLE, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY);
 
     // Then
     assertThat(page)
         .contains(
             """
-            | scenario | provider | profile | runs | min | median | p99 | disturbed median | disturbed p99 | failed | in hand | requests | reported median |
+            | scenario | provider | profile | runs | min | median | p99 | disturbed median | disturbed p99 | failed | in flight | requests | reported median |
             |---|---|---|---|---|---|---|---|---|---|---|---|---|
             | node-kill | HAProxyKeepalived | Balanced | 2 | 380 ms | 380 ms | 420 ms | 420 ms | 460 ms | 38 | 19 | 2000 | 370 ms |
             | node-kill | kube-vip-manifest | tuned | 1 | 8100 ms | 8100 ms | 8100 ms | 8140 ms | 8140 ms | 400 | 200 | 1000 |  |
             | rollout | HAProxyKeepalived | Balanced | 1 | 0 ms | 0 ms | 0 ms | 40 ms | 40 ms | 0 | 0 | 1000 |  |
             """)
-        .contains("| node-kill | kube-vip-manifest tuned | 8100 ms | 380 ms | 21.3 x Balanced |")
         .contains("| kube-vip-manifest | tuned | kube-vip, lease 5/3/1 s |")
-        .contains(
-            "Machine: 2 cores, 24000 MiB memory, kernel 6.18; runs from 2026-11-21T10:00:00Z to"
-                + " 2026-11-21T10:00:40Z.")
-        .contains("Image node:dev: `0123456789ab`.")
+        .contains("How long **new connections** fail")
+        .contains("`make bench-failover` on 2 cores, 24000 MiB memory, kernel 6.18.")
+        .doesNotContain("2026-11-21", "0123456789ab")
         .contains("Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe")
         .doesNotContain("HAProxy in the path");
   }
 
   @Test
-  void namesRowsThatWereMeasuredOnAnotherImage() {
+  void namesEveryMachine() {
     // Given
-    var later = new Testbed(HERE.machine(), Map.of("node:dev", "sha256:fedcba987654"));
-    FaultTable table = TABLE.with(FAST_KILL, "Fast", later, run(9, 140, 5, null, 60));
+    var other = new Testbed(new Machine(8, 16000, "7.0"), HERE.images());
+    FaultTable table = TABLE.with(FAST_KILL, "Fast", other, run(9, 140, 5, null, 60));
 
     // When, Then
-    assertThat(BenchmarksPage.of("", table, Optional.empty(), IdleTable.EMPTY))
-        .contains("Image node:dev: `0123456789ab`, `fedcba987654` (node-kill Fast).");
+    assertThat(BenchmarksPage.of("", table, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
+        .contains("kernel 6.18, and on 8 cores, 16000 MiB memory, kernel 7.0.");
   }
 
   @Test
-  void comparesNothingWithoutCompetitor() {
+  void leavesOutSystemsWithoutRuns() {
     // When, Then
     assertThat(
             BenchmarksPage.of(
-                "", TABLE.only(Set.of(BALANCED_KILL)), Optional.empty(), IdleTable.EMPTY))
-        .doesNotContain("side by side")
+                "",
+                TABLE.only(Set.of(BALANCED_KILL)),
+                Optional.empty(),
+                IdleTable.EMPTY,
+                FaultTable.EMPTY))
         .doesNotContain("kube-vip");
   }
 
   @Test
   void saysThatNothingWasMeasured() {
     // When, Then
-    assertThat(BenchmarksPage.of("", FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY))
+    assertThat(
+            BenchmarksPage.of(
+                "", FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
         .endsWith("Nothing was measured yet.\n")
         .doesNotContain("|");
   }
@@ -104,7 +106,9 @@ class BenchmarksPageTest {
   @Test
   void throughputHasSection() {
     // When
-    String page = BenchmarksPage.of("", FaultTable.EMPTY, Optional.of(THROUGHPUT), IdleTable.EMPTY);
+    String page =
+        BenchmarksPage.of(
+            "", FaultTable.EMPTY, Optional.of(THROUGHPUT), IdleTable.EMPTY, FaultTable.EMPTY);
 
     // Then
     assertThat(page)
@@ -138,14 +142,22 @@ class BenchmarksPageTest {
 
     // When
     String page =
-        BenchmarksPage.of(before, FaultTable.EMPTY, Optional.of(THROUGHPUT), IdleSectionTest.TABLE);
+        BenchmarksPage.of(
+            before,
+            FaultTable.EMPTY,
+            Optional.of(THROUGHPUT),
+            IdleSectionTest.TABLE,
+            FaultTable.EMPTY);
 
     // Then
     assertThat(page)
-        .contains("\n\n## Failover\n\nMeasured elsewhere.\n\n## HAProxy in the path\n\nTaken 2026")
-        .contains("\n\n## At rest\n\n")
+        .contains(
+            "\n\n## Failover\n\nMeasured elsewhere.\n\n## HAProxy in the path\n\nMeasured with")
+        .contains("\n\n## Idle\n\n")
         .doesNotContain("An old");
-    assertThat(BenchmarksPage.of(page, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY))
+    assertThat(
+            BenchmarksPage.of(
+                page, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
         .isEqualTo(page);
   }
 }

@@ -22,7 +22,7 @@ class FaultRunTest {
   }
 
   private static FaultRun late(long millis) {
-    return new FaultRun(START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5);
+    return new FaultRun(START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null);
   }
 
   @Test
@@ -44,11 +44,11 @@ class FaultRunTest {
 
     // Then
     assertThat(run)
-        .isEqualTo(new FaultRun(START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61));
+        .isEqualTo(new FaultRun(START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null));
     assertThat(run.text())
         .isEqualTo(
             "outage   340 ms, the last failure after   380 ms,    3 of     6 failed,"
-                + " 0 in hand, reported 330 ms, probe late by   7 ms, 61 s");
+                + " 0 in flight, reported 330 ms, probe late by   7 ms, 61 s");
   }
 
   @Test

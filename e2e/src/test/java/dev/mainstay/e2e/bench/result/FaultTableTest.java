@@ -60,10 +60,10 @@ class FaultTableTest {
     assertThat(text)
         .isEqualTo(
             """
-            provider          profile       scenario          runs  requests  failed in hand       min    median       p99 disturbed p99  reported median
-            HAProxyKeepalived Balanced      node-kill            2      2000      38      19    380 ms    380 ms    420 ms        460 ms  370 ms
-            HAProxyKeepalived Balanced      rollout              1      1000       0       0      0 ms      0 ms      0 ms         40 ms  -
-            kube-vip-manifest tuned         node-kill            1      1000     400     200   8100 ms   8100 ms   8100 ms       8140 ms  -
+            provider          profile       scenario          runs  requests  failed in flight       min    median       p99 disturbed p99  reported median
+            HAProxyKeepalived Balanced      node-kill            2      2000      38        19    380 ms    380 ms    420 ms        460 ms  370 ms
+            HAProxyKeepalived Balanced      rollout              1      1000       0         0      0 ms      0 ms      0 ms         40 ms  -
+            kube-vip-manifest tuned         node-kill            1      1000     400       200   8100 ms   8100 ms   8100 ms       8140 ms  -
             Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
             Disturbed: from the first failed attempt to the first good one after the last failure.
             HAProxyKeepalived Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe; 420 ms was not reported.
@@ -117,7 +117,7 @@ class FaultTableTest {
     var files = new BenchFiles(folder.resolve("bench"));
 
     // When
-    files.write(TABLE);
+    files.write(BenchFiles.FAILOVER, TABLE);
 
     // Then
     JsonNode rows =
@@ -143,13 +143,13 @@ class FaultTableTest {
             "samples");
     assertThat(rows.get(0).get("p99Ms").asLong()).isEqualTo(420);
     assertThat(rows.get(0).get("samples").get(1).get("reportedMs").asLong()).isEqualTo(370);
-    assertThat(files.failover()).isEqualTo(TABLE);
+    assertThat(files.table(BenchFiles.FAILOVER)).isEqualTo(TABLE);
   }
 
   @Test
   void missingFileGivesEmptyTable(@TempDir Path folder) {
     // When, Then
-    assertThat(new BenchFiles(folder).failover()).isEqualTo(FaultTable.EMPTY);
+    assertThat(new BenchFiles(folder).table(BenchFiles.FAILOVER)).isEqualTo(FaultTable.EMPTY);
     assertThat(new BenchFiles(folder).throughput()).isEmpty();
   }
 
@@ -159,7 +159,7 @@ class FaultTableTest {
     Files.writeString(folder.resolve("failover.json"), "[{\"scenario\": \"node-kill\"}]");
 
     // When, Then
-    assertThatThrownBy(() -> new BenchFiles(folder).failover())
+    assertThatThrownBy(() -> new BenchFiles(folder).table(BenchFiles.FAILOVER))
         .isInstanceOf(LabException.class)
         .hasMessageContaining("Move it away");
   }

@@ -55,7 +55,7 @@ class IdleSectionTest {
     assertThat(IdleSection.of(TABLE))
         .contains(
             """
-            - 2026-11-21 on 2 cores, 24000 MiB memory, kernel 6.18, for 240 s, beginning 300 s after the installation: \
+            - Measured with `make bench-idle` on 2 cores, 24000 MiB memory, kernel 6.18, for 240 s, beginning 300 s after the installation: \
             HAProxyKeepalived; HAProxyKeepalived, two endpoints; kube-vip-manifest
             """)
         .contains(

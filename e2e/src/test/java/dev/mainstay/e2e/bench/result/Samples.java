@@ -42,6 +42,7 @@ public final class Samples {
         late,
         true,
         1,
-        seconds);
+        seconds,
+        null);
   }
 }

@@ -1,0 +1,88 @@
+package dev.mainstay.e2e.bench.result;
+
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Gap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Draws the medians after the holder has lost its power as a bar chart in SVG. Pure. */
+final class ClientsChart {
+  /** Name of the file beside the page. */
+  static final String FILE = "failover.svg";
+
+  private static final int LEFT = 210;
+  private static final int LONGEST = 420;
+  private static final int LINE = 26;
+
+  private ClientsChart() {}
+
+  private record Bar(MeasuredSystem system, Gap median) {}
+
+  private record Group(String title, List<Bar> bars) {}
+
+  /** Returns the chart; empty if this fault was not measured. All bars have the same scale. */
+  static Optional<String> of(FaultTable table) {
+    List<Group> groups =
+        List.of(
+            new Group("A watch gets events again after", bars(table, ClientKind.HOST_WATCH)),
+            new Group("New connections work again after", bars(table, ClientKind.NEW_CONNECTIONS)));
+    return groups.stream()
+        .flatMap(group -> group.bars().stream())
+        .map(bar -> Math.max(1, bar.median().millis()))
+        .max(Long::compare)
+        .map(most -> draw(groups, most));
+  }
+
+  private static List<Bar> bars(FaultTable table, ClientKind kind) {
+    var row = new ClientRow(Scenario.NODE_KILL, kind, null);
+    return MeasuredSystem.WITH_CLIENTS.stream().flatMap(system -> bar(row, table, system)).toList();
+  }
+
+  private static Stream<Bar> bar(ClientRow row, FaultTable table, MeasuredSystem system) {
+    return row.figures(table, system, false).map(f -> new Bar(system, f.median())).stream();
+  }
+
+  private static String draw(List<Group> groups, long mostMillis) {
+    var body = new StringBuilder();
+    int y = 30;
+    for (Group group : groups) {
+      y += LINE + 12;
+      body.append(
+          "<text x=\"16\" y=\"%d\" font-weight=\"bold\">%s</text>\n".formatted(y, group.title()));
+      for (Bar bar : group.bars()) {
+        y += LINE;
+        body.append(draw(bar, y, Math.max(1, bar.median().millis() * LONGEST / mostMillis)));
+      }
+    }
+    return """
+    <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%1$d" viewBox="0 0 720 %1$d" role="img" \
+    font-family="sans-serif" font-size="14" fill="#1f2328">
+    <title>%2$s</title>
+    <rect width="720" height="%1$d" rx="6" fill="#ffffff"/>
+    <text x="16" y="30" font-size="16" font-weight="bold">%2$s</text>
+    %3$s</svg>
+    """
+        .formatted(y + 20, "The node with the virtual IP loses its power (median)", body);
+  }
+
+  private static String draw(Bar bar, int y, long width) {
+    return """
+    <text x="%d" y="%d" text-anchor="end">%s</text>
+    <rect x="%d" y="%d" width="%d" height="18" fill="%s"/>
+    <text x="%d" y="%d">%s</text>
+    """
+        .formatted(
+            LEFT - 8,
+            y,
+            ClientsSection.name(bar.system()),
+            LEFT,
+            y - 14,
+            width,
+            bar.system().mainstay() ? "#0969da" : "#8c959f",
+            LEFT + width + 6,
+            y,
+            ClientRow.seconds(bar.median()));
+  }
+}

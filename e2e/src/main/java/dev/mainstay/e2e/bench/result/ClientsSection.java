@@ -1,0 +1,168 @@
+package dev.mainstay.e2e.bench.result;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.result.ClientRow.Figures;
+import dev.mainstay.e2e.bench.result.ClientRow.Goal;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Ending;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Writes the page's section about real clients. Pure. */
+public final class ClientsSection {
+  static final String HEADING = "## Real clients";
+
+  private static final String METHOD =
+      """
+      The cluster has three control-plane nodes with stacked etcd, and a worker with the clients. Its nodes are containers
+      on one bridge. Each system gets a new cluster. A node that loses its power first loses its network, so it closes no
+      connection.
+
+      - A **watch** has a connection of client-go (`kubectl proxy`) to the virtual IP, from the worker's host or from a
+        masqueraded pod. Its ConfigMap changes ten times a second, and its time is the longest time without an event.
+        When it ends, it watches again from the last version, without an informer's backoff.
+      - The ConfigMap of a **quiet watch** begins to change when the fault is in place. In a switchover, that is when the
+        old holder has lost the address.
+      - A run has three or four watches of each kind, and counts the slowest. At least one is connected to the API server
+        of the faulty node, unless the system sends all clients to the holder.
+      - **Requests** are four writes a second on such a connection. The stopped etcd member is the holder's.
+      - The pod and the Service are created right after the fault. Their times include the usual work of the **kubelet**
+        and of **kube-proxy**, which both use the virtual IP.
+      - All changes go directly to an API server that the fault leaves alone. **etcd accepts writes** is the time until
+        the first of them succeeds, or a longer pause after it.
+      - A run ends when all clients work again, or after %d s. Percentiles are nearest-rank: with fewer than 100 runs the
+        p99 is the maximum. A goal with one number is for both the median and the p99.
+      """
+          .formatted(ClientTimes.LIMIT_SECONDS);
+
+  private ClientsSection() {}
+
+  static String of(FaultTable table) {
+    return HEADING
+        + "\n\nHow long clients with an open connection do not work after a fault.\n"
+        + "Measured with `make bench-clients` on "
+        + table.machines()
+        + ".\n\n"
+        + (ClientsChart.of(table).isPresent()
+            ? "![The holder loses its power: a watch and new connections](%s)\n\n"
+                .formatted(ClientsChart.FILE)
+            : "")
+        + tables(table)
+        + "\n### Method\n\n"
+        + METHOD
+        + "\n"
+        + systems(table);
+  }
+
+  /** Returns the figures with their goals, also for the console. */
+  public static String tables(FaultTable table) {
+    String withLeader = rows(table, true);
+    List<FaultRun> runs = table.rows().stream().flatMap(row -> row.samples().stream()).toList();
+    return "Each cell has the median, the p99, and in brackets the number of runs.\n\n"
+        + head()
+        + rows(table, false)
+        + (withLeader.isEmpty()
+            ? ""
+            : "\nIn every third run, the fault also ends etcd's leader. The time until etcd accepts"
+                + " writes in that run is added\nto the goal.\n\n"
+                + head()
+                + withLeader)
+        + "\nIn %d of %d runs the machine was so busy that the probe was late by more than %d ms.\n"
+            .formatted(
+                runs.stream().filter(FaultRun::late).count(), runs.size(), FaultRun.LATE_MILLIS);
+  }
+
+  private static String head() {
+    return "| fault | client | %s | goal | Mainstay's result |\n|---|---|%s---|---|\n"
+        .formatted(
+            MeasuredSystem.WITH_CLIENTS.stream().map(ClientsSection::name).collect(joining(" | ")),
+            "---|".repeat(MeasuredSystem.WITH_CLIENTS.size()));
+  }
+
+  private static String rows(FaultTable table, boolean leaderDied) {
+    var text = new StringBuilder();
+    for (ClientRow row : ClientRow.ALL) {
+      List<Optional<Figures>> cells =
+          MeasuredSystem.WITH_CLIENTS.stream().map(s -> row.figures(table, s, leaderDied)).toList();
+      boolean matters = leaderDied || row.kind() != ClientKind.DIRECT_WRITER;
+      if (matters && cells.stream().anyMatch(Optional::isPresent)) {
+        Goal goal = row.goal();
+        text.append(
+            "| %s | %s | %s | %s | %s |\n"
+                .formatted(
+                    fault(row.scenario()),
+                    row.kind().text(),
+                    cells.stream()
+                        .map(c -> c.map(Figures::text).orElse(""))
+                        .collect(joining(" | ")),
+                    goal == null ? "" : goal.text(),
+                    goal == null
+                        ? ""
+                        : row.judged(table, leaderDied)
+                            .map(figures -> result(goal.misses(figures)))
+                            .orElse("not measured")));
+      }
+    }
+    return text.toString();
+  }
+
+  private static String result(List<String> misses) {
+    return misses.isEmpty() ? "met" : "**missed**: " + String.join(", ", misses);
+  }
+
+  private static String systems(FaultTable table) {
+    var text =
+        new StringBuilder(
+            """
+            | system | configuration | watches reset | ended by their own ping | closed | not ended |
+            |---|---|---|---|---|---|
+            """);
+    for (MeasuredSystem system : MeasuredSystem.WITH_CLIENTS) {
+      List<FaultTableRow> rows =
+          table.rows().stream().filter(r -> r.key().orElseThrow().system() == system).toList();
+      if (!rows.isEmpty()) {
+        text.append(
+            "| %s | %s | %d | %d | %d | %d |\n"
+                .formatted(
+                    name(system),
+                    rows.getFirst().configuration(),
+                    watches(rows, Ending.RESET),
+                    watches(rows, Ending.PING),
+                    watches(rows, Ending.CLOSED),
+                    watches(rows, Ending.NONE)));
+      }
+    }
+    return text.toString();
+  }
+
+  private static int watches(List<FaultTableRow> rows, Ending ending) {
+    return rows.stream()
+        .flatMap(row -> row.samples().stream())
+        .map(FaultRun::clients)
+        .filter(Objects::nonNull)
+        .mapToInt(times -> times.endings().getOrDefault(ending, 0))
+        .sum();
+  }
+
+  static String name(MeasuredSystem system) {
+    return switch (system) {
+      case MAINSTAY_BALANCED -> "Mainstay";
+      case KUBE_VIP_DEFAULT -> "kube-vip's manifest";
+      case KUBEADM_DOCUMENT -> "kubeadm's documented files";
+      default -> system.label();
+    };
+  }
+
+  private static String fault(Scenario scenario) {
+    return switch (scenario) {
+      case NODE_KILL -> "holder loses its power";
+      case SWITCHOVER -> "planned switchover";
+      case OTHER_NODE_KILL -> "another control-plane node loses its power";
+      case ETCD_STOP -> "an etcd member stops";
+      default -> scenario.label();
+    };
+  }
+}

@@ -1,0 +1,102 @@
+package dev.mainstay.e2e.bench.result;
+
+import static dev.mainstay.e2e.bench.result.Samples.BALANCED_KILL;
+import static dev.mainstay.e2e.bench.result.Samples.HERE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.result.ClientRow.Figures;
+import dev.mainstay.e2e.bench.result.ClientRow.Goal;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Ending;
+import dev.mainstay.e2e.clients.Gap;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClientsSectionTest {
+  private static final RowKey KUBE_VIP_KILL =
+      new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, Scenario.NODE_KILL);
+
+  private static final FaultTable TABLE =
+      FaultTable.EMPTY
+          .with(BALANCED_KILL, "Balanced", HERE, run(false, new Gap(600, true), 20, Ending.RESET))
+          .with(BALANCED_KILL, "Balanced", HERE, run(false, new Gap(1700, true), 20, Ending.RESET))
+          .with(BALANCED_KILL, "Balanced", HERE, run(true, new Gap(1900, true), 1200, Ending.RESET))
+          .with(KUBE_VIP_KILL, "ARP", HERE, run(false, new Gap(60_000, false), 20, Ending.PING));
+
+  private static FaultRun run(boolean leaderDied, Gap watch, long etcd, Ending ending) {
+    return Samples.run(14, 280, 5, null, 50)
+        .with(
+            new ClientTimes(
+                leaderDied,
+                Map.of(ClientKind.HOST_WATCH, watch, ClientKind.DIRECT_WRITER, new Gap(etcd, true)),
+                Map.of(ending, 3)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      delimiter = '|',
+      textBlock =
+          """
+          MEDIAN | P99   | OVER  | MISSES
+          800    | 1500  | true  | ''
+          801    | 1500  | true  | median by 0.01 s
+          900    | 2000  | true  | median by 0.1 s, p99 by 0.5 s
+          700    | 60000 | false | p99 by over 58.5 s
+          700    | 1200  | false | p99 by over 0 s
+          """)
+  void goalSaysByHowMuchItIsMissed(long median, long p99, boolean over, String misses) {
+    // Given
+    var figures = new Figures(10, new Gap(median, true), new Gap(p99, over));
+
+    // When, Then
+    assertThat(String.join(", ", new Goal(800, 1500).misses(figures))).isEqualTo(misses);
+  }
+
+  @Test
+  void runsInWhichTheLeaderDiedStandApartAndGetTheElectionAdded() {
+    // When, Then
+    assertThat(ClientsSection.of(TABLE))
+        .containsSubsequence(
+            "| watch from the host | 0.6 s, 1.7 s (2) | over 60 s (1) |  | 0.8 s, 1.5 s | **missed**: p99 by 0.2 s |",
+            "| new connections | 0.28 s, 0.28 s (2) | 0.28 s (1) |  |  |  |",
+            "the fault also ends etcd's leader",
+            "| watch from the host | 1.9 s (1) |  |  | 0.8 s, 1.5 s | met |",
+            "| etcd accepts writes | 1.2 s (1) |",
+            "| Mainstay | Balanced | 9 | 0 | 0 | 0 |",
+            "| kube-vip's manifest | ARP | 0 | 3 | 0 | 0 |")
+        .doesNotContain("| planned switchover");
+  }
+
+  @Test
+  void barsOfTheChartHaveOneScale() {
+    // When, Then
+    assertThat(ClientsChart.of(TABLE).orElseThrow())
+        .containsSubsequence("Mainstay", "width=\"4\"", "0.6 s", "width=\"420\"", "over 60 s")
+        .containsSubsequence("New connections", "width=\"1\"", "0.28 s");
+    assertThat(ClientsChart.of(FaultTable.EMPTY)).isEmpty();
+  }
+
+  @Test
+  void pageAndChartAreWrittenFromTheFile(@TempDir Path folder) {
+    // Given
+    var files = new BenchFiles(folder);
+    files.write(BenchFiles.CLIENTS, TABLE);
+
+    // When
+    files.writePage(folder.resolve("benchmarks.md"));
+
+    // Then
+    assertThat(files.table(BenchFiles.CLIENTS)).isEqualTo(TABLE);
+    assertThat(folder.resolve("benchmarks.md"))
+        .content()
+        .contains("## Real clients", "(failover.svg)")
+        .doesNotContain("## Failover");
+    assertThat(folder.resolve("failover.svg")).content().startsWith("<svg");
+  }
+}
