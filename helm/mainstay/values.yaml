@@ -8,6 +8,8 @@ operator:
     pullPolicy: IfNotPresent
   # The operator's pages and metrics, on the network of every control-plane node.
   port: 9430
+  # Each replica reaches the API servers on this port of the nodes, and needs no Service for it.
+  apiServerPort: 6443
   logLevel: INFO
   resources:
     requests:
@@ -51,6 +53,11 @@ kubeVip:
     repository: ghcr.io/kube-vip/kube-vip
     tag: v1.2.1
     digest: ""
+
+kubernetesService:
+  # Lets the operator write where the Service default/kubernetes leads, and so where the pods send their
+  # tokens. Only a ControlPlaneEndpoint with kubernetesService: VirtualIP needs it.
+  enabled: false
 
 imagePullSecrets: []
 

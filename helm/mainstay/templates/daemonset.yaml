@@ -128,6 +128,9 @@ spec:
         - {name: MAINSTAY_IMAGE_PULL_SECRETS, value: {{ join "," . | quote }}}
         {{- end }}
         - {name: MAINSTAY_HTTP_PORT, value: {{ $operator.port | quote }}}
+        {{- with $operator.apiServerPort }}
+        - {name: MAINSTAY_API_PORT, value: {{ . | quote }}}
+        {{- end }}
         - {name: MAINSTAY_STATE_DIR, value: /var/lib/mainstay}
         - {name: MAINSTAY_ETCD_CERT_DIR, value: /run/mainstay/etcd}
         - {name: MAINSTAY_ETCD_SECRETS_DIR, value: /run/mainstay/etcd-secrets}

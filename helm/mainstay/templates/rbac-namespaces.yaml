@@ -57,7 +57,25 @@ rules:
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]
+{{- if (.Values.kubernetesService).enabled }}
+# spec.kubernetesService: where the Service leads. The names also limit create, because the operator
+# creates by server-side apply.
+- apiGroups: [""]
+  resources: [endpoints]
+  resourceNames: [kubernetes]
+  verbs: [get, create, patch]
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  resourceNames: [kubernetes]
+  verbs: [get, create, patch]
+# Keeps the virtual IP in the Service while an API server may still empty the slice above.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  resourceNames: [kubernetes-mainstay]
+  verbs: [create, patch, delete]
+{{- end }}
 # Before Kubernetes 1.33 the range of the Services is not known; this one's address is refused at least.
+# It also has the API servers' port, for a time in which the slice has none.
 - apiGroups: [""]
   resources: [services]
   resourceNames: [kubernetes]

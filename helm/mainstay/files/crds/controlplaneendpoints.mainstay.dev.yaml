@@ -255,6 +255,12 @@ spec:
                 - fieldPath: .bgp
                   message: "spec.kubeVip.bgp cannot be added or removed later: with BGP the virtual IPs are outside the nodes' subnets, otherwise inside. Create another ControlPlaneEndpoint with an address of its own, move the clients, then delete this one."
                   rule: has(self.bgp) == has(oldSelf.bgp)
+              kubernetesService:
+                description: "Where the Service default/kubernetes sends pods. APIServers, also without this field: to the API servers directly. VirtualIP: to the first virtual IP, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP is served."
+                enum:
+                - APIServers
+                - VirtualIP
+                type: string
               loadBalancer:
                 default:
                   algorithm: LeastConnections

@@ -34,4 +34,5 @@ spec:
     images:                     # no default: the image that the chart names
       haproxy: mainstay/mainstay:dev
       keepalived: mainstay/mainstay:dev
+  kubernetesService: APIServers # or VirtualIP: pods use the first virtual IP (docs/kubernetes-service.md)
   paused: false

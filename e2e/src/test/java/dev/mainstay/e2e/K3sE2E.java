@@ -85,7 +85,13 @@ class K3sE2E {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"more/all-fields.yaml", "more/two-virtual-ips.yaml", "endpoint.yaml", "etcd.yaml"})
+      strings = {
+        "more/all-fields.yaml",
+        "more/two-virtual-ips.yaml",
+        "more/kubernetes-service.yaml",
+        "endpoint.yaml",
+        "etcd.yaml"
+      })
   void acceptsSample(String file) {
     // When
     GenericKubernetesResource stored = apply(Checkout.sample(file));

@@ -112,6 +112,12 @@ conditions:
   message: ""
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
+- type: "ServiceUsesEndpoint"
+  status: "False"
+  reason: "NotRequested"
+  message: ""
+  observedGeneration: 1
+  lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"

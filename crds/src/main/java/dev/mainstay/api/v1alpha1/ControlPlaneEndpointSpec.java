@@ -119,7 +119,15 @@ public record ControlPlaneEndpointSpec(
         @JsonPropertyDescription(
             "Nothing but the status is written while true. What runs goes on running, and the"
                 + " virtual IPs go on moving. A deletion waits.")
-        boolean paused) {
+        boolean paused,
+    // No default: an API server with the CRD of an older release refuses an apply with this field.
+    @JsonPropertyDescription(
+            "Where the Service default/kubernetes sends pods. APIServers, also without this field:"
+                + " to the API servers directly. VirtualIP: to the first virtual IP, so that pods"
+                + " get the failover, too. That needs the chart value kubernetesService.enabled, and"
+                + " --endpoint-reconciler-type=none on every API server. Only the oldest resource"
+                + " with VirtualIP is served.")
+        @Nullable KubernetesService kubernetesService) {
 
   public ControlPlaneEndpointSpec {
     virtualIPs = virtualIPs == null ? List.of() : List.copyOf(virtualIPs);
@@ -131,6 +139,34 @@ public record ControlPlaneEndpointSpec(
     haproxyKeepalived = haproxyKeepalived == null ? HAProxyKeepalived.DEFAULT : haproxyKeepalived;
     kubeVip = kubeVip == null ? KubeVip.DEFAULT : kubeVip;
     deletionPolicy = deletionPolicy == null ? DeletionPolicy.Orphan : deletionPolicy;
+  }
+
+  /** A spec without {@code kubernetesService}. */
+  public ControlPlaneEndpointSpec(
+      List<VirtualIP> virtualIPs,
+      int port,
+      Provider provider,
+      @Nullable NodeSelector nodeSelector,
+      Failover failover,
+      HealthCheck healthCheck,
+      LoadBalancer loadBalancer,
+      HAProxyKeepalived haproxyKeepalived,
+      KubeVip kubeVip,
+      DeletionPolicy deletionPolicy,
+      boolean paused) {
+    this(
+        virtualIPs,
+        port,
+        provider,
+        nodeSelector,
+        failover,
+        healthCheck,
+        loadBalancer,
+        haproxyKeepalived,
+        kubeVip,
+        deletionPolicy,
+        paused,
+        null);
   }
 
   /**
@@ -153,6 +189,17 @@ public record ControlPlaneEndpointSpec(
    */
   public boolean routed() {
     return provider == Provider.KubeVip && kubeVip.bgp() != null;
+  }
+
+  /** Whether the Service {@code default/kubernetes} should lead to the first virtual IP. */
+  public boolean servesKubernetesService() {
+    return kubernetesService == KubernetesService.VirtualIP;
+  }
+
+  /** Where the Service {@code default/kubernetes} sends pods. */
+  public enum KubernetesService {
+    APIServers,
+    VirtualIP
   }
 
   /** The data plane that owns the virtual IPs. */

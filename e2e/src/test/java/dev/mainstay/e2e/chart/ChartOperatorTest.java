@@ -118,6 +118,16 @@ class ChartOperatorTest {
   }
 
   @Test
+  void operatorIsToldThePortOfTheApiServers() {
+    // When
+    List<JsonNode> objects = Chart.render(Map.of("operator.apiServerPort", 7443));
+
+    // Then
+    assertThat(Chart.environment(Chart.podOf(objects).at("/containers/0")))
+        .containsEntry("MAINSTAY_API_PORT", "7443");
+  }
+
+  @Test
   void configuredPortIsUsedEverywhere() {
     // Given
     Map<String, Object> values = Map.of("operator.port", 9600, "alerts.enabled", true);

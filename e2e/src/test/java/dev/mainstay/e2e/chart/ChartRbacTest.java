@@ -44,18 +44,35 @@ class ChartRbacTest {
   @Test
   void operatorHasExactlyAllowedRights() {
     // When
-    List<String> granted =
-        Stream.of("ClusterRole", "Role")
-            .flatMap(kind -> Chart.ofKind(objects, kind).stream())
-            .filter(
-                role -> !isKubeVips(role) && !role.at("/metadata/name").asText().endsWith("-view"))
-            .flatMap(ChartRbacTest::rights)
-            .toList();
+    List<String> granted = granted(objects);
 
     // Then
     assertThat(granted).containsExactlyInAnyOrderElementsOf(ALLOWED);
     assertThat(granted).noneMatch(r -> r.contains("*"));
     assertThat(granted).noneMatch(r -> r.startsWith("cluster:") && r.contains("secrets"));
+  }
+
+  @Test
+  void kubernetesServiceAddsRightsOnlyForObjectsOfThatService() {
+    // When
+    List<JsonNode> enabled = Chart.render(Map.of("kubernetesService.enabled", true));
+
+    // Then
+    assertThat(granted(enabled))
+        .containsAll(ALLOWED)
+        .filteredOn(right -> !ALLOWED.contains(right))
+        .containsExactly(
+            "default: /endpoints[kubernetes] get,create,patch",
+            "default: discovery.k8s.io/endpointslices[kubernetes] get,create,patch",
+            "default: discovery.k8s.io/endpointslices[kubernetes-mainstay] create,patch,delete");
+  }
+
+  private static List<String> granted(List<JsonNode> objects) {
+    return Stream.of("ClusterRole", "Role")
+        .flatMap(kind -> Chart.ofKind(objects, kind).stream())
+        .filter(role -> !isKubeVips(role) && !role.at("/metadata/name").asText().endsWith("-view"))
+        .flatMap(ChartRbacTest::rights)
+        .toList();
   }
 
   /** kube-vip can change the nodes' network, so it gets no more of the API than it needs. */

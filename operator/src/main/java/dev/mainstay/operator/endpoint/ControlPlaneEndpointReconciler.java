@@ -15,6 +15,8 @@ import dev.mainstay.operator.endpoint.cluster.Leases;
 import dev.mainstay.operator.endpoint.cluster.NamedServers;
 import dev.mainstay.operator.endpoint.cluster.PodRefusals;
 import dev.mainstay.operator.endpoint.cluster.Remover;
+import dev.mainstay.operator.endpoint.cluster.ServiceKeeper;
+import dev.mainstay.operator.endpoint.cluster.ServiceStore;
 import dev.mainstay.operator.endpoint.cluster.Sources;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
@@ -36,6 +38,7 @@ import dev.mainstay.operator.endpoint.report.Reporter;
 import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.NotOnlyStatus;
@@ -90,6 +93,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Map<String, Memory> memories = new ConcurrentHashMap<>();
   private final Allocations allocations;
   private @Nullable Gatherer gatherer;
+  private @Nullable ServiceKeeper keeper;
 
   public ControlPlaneEndpointReconciler(EndpointDependencies on) {
     this.on = on;
@@ -109,6 +113,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
    * @param nodes cache of the cluster's nodes, already filled
    * @param ca hash of the certificate authorities of the API servers, now
    * @param namespace of the operands
+   * @param apiPort on which the operator's replicas look for API servers
    * @param nanos monotonic nanoseconds. All durations use it, because the system clock may be set
    *     back
    */
@@ -116,6 +121,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       KubernetesClient client,
       Nodes nodes,
       String namespace,
+      int apiPort,
       DataPlaneImages images,
       List<String> pullSecrets,
       Supplier<String> ca,
@@ -144,6 +150,9 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             new Probes(on.observer(), on.peers(), on.surroundings()),
             allocations,
             on.clock());
+    keeper =
+        new ServiceKeeper(
+            new ServiceStore(on.client(), on.namespace()), sources, on.apiPort(), on.nanos());
     return sources.list();
   }
 
@@ -167,7 +176,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
     removal.keepFinalizer(endpoint);
     EndpointPlan plan = seen.plan();
-    Outcome outcome = applied(seen, memory, plan, verdict(seen, plan));
+    ServiceOutcome service = Objects.requireNonNull(keeper).step(seen, false);
+    Outcome outcome = applied(seen, memory, plan, verdict(seen, plan, service)).with(service);
     UpdateControl<ControlPlaneEndpoint> told = reporter.report(seen, memory, outcome);
     Duration pause =
         Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
@@ -193,11 +203,12 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         .forEach(node -> applier.nudge(seen, node));
   }
 
-  private Verdict verdict(Snapshot seen, EndpointPlan plan) {
+  private Verdict verdict(Snapshot seen, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
             // This check comes first: waiting for agents starts them, and they need ports.
             seen.numbers(),
+            service.mayDropAddresses(),
             AddressConflicts.noKubeletTookOurs(seen),
             EndpointPolicy.mayServe(seen),
             PortPolicy.slotIsFree(seen),
@@ -210,7 +221,14 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */
   private UpdateControl<ControlPlaneEndpoint> removed(Snapshot seen, Memory memory) {
-    Optional<String> waiting = removal.step(seen, memory, dataPlane.settingsOnRemoval(seen));
+    ServiceOutcome service =
+        Remover.removes(seen.endpoint())
+            ? Objects.requireNonNull(keeper).step(seen, true)
+            : ServiceOutcome.OFF;
+    Optional<String> waiting =
+        service.inUse()
+            ? Optional.of("Removing: " + service.waiting())
+            : removal.step(seen, memory, dataPlane.settingsOnRemoval(seen));
     if (waiting.isEmpty()) {
       return UpdateControl.noUpdate();
     }
@@ -218,7 +236,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         seen.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
     var step = new Step.Wait(reason, waiting.get());
     return reporter
-        .report(seen, memory, new Outcome(seen.plan(), Rendering.NONE, step, null))
+        .report(seen, memory, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
   }
 

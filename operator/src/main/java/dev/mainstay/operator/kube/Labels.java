@@ -21,7 +21,10 @@ public final class Labels {
   /** On a DaemonSet: the nodes that keep its pods even if their labels no longer match. */
   public static final String SEATED = "mainstay.dev/seated";
 
-  /** On a DaemonSet whose pods add virtual IPs to their node: these addresses. */
+  /**
+   * On a DaemonSet whose pods add virtual IPs to their node, and on an EndpointSlice that leads to
+   * one: these addresses.
+   */
   public static final String ADDRESSES = "mainstay.dev/addresses";
 
   /**

@@ -186,6 +186,7 @@ public final class Main {
             client,
             nodes,
             settings.namespace(),
+            settings.apiPort(),
             settings.images(),
             settings.pullSecrets(),
             new ClusterCa(client.getConfiguration().getCaCertFile()),

@@ -13,6 +13,7 @@ public enum ConditionType {
   COLD_START_SAFE("ColdStartSafe"),
   CERTIFICATE_COVERS_ENDPOINT("CertificateCoversEndpoint"),
   CLUSTER_USES_ENDPOINT("ClusterUsesEndpoint"),
+  SERVICE_USES_ENDPOINT("ServiceUsesEndpoint"),
   QUORUM_AVAILABLE("QuorumAvailable"),
   MEMBERS_HEALTHY("MembersHealthy"),
   MEMBERSHIP_CONSISTENT("MembershipConsistent"),

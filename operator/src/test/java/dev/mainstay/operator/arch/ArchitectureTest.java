@@ -23,6 +23,7 @@ class ArchitectureTest {
     "..operator.endpoint.facts..",
     "..operator.endpoint.gate..",
     "..operator.endpoint.rollout..",
+    "..operator.endpoint.service..",
     "..operator.etcd.quorum..",
     "..operator.etcd.report..",
     "..operator.etcd.actions..",

@@ -1,15 +1,17 @@
 package dev.mainstay.operator.endpoint.cluster;
 
+import dev.mainstay.operator.endpoint.service.KeptPort;
+import dev.mainstay.operator.endpoint.service.Slice;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,35 +46,37 @@ public final class ClusterFacts {
   record Facts(int apiPort, List<String> serviceRanges) {}
 
   /** Throws if they cannot be read. */
-  synchronized Facts now() {
+  synchronized Facts now(Supplier<Optional<KeptPort>> kept) {
     Facts known = facts;
     if (known == null || nanos.getAsLong() - readAt > KEPT.toNanos()) {
-      known = new Facts(apiPort(), serviceRanges());
+      known = new Facts(apiPort(kept.get()), serviceRanges());
       facts = known;
       readAt = nanos.getAsLong();
     }
     return known;
   }
 
-  private int apiPort() {
-    return client
-        .discovery()
-        .v1()
-        .endpointSlices()
-        .inNamespace("default")
-        .withLabel("kubernetes.io/service-name", "kubernetes")
-        .list()
-        .getItems()
-        .stream()
-        .flatMap(slice -> slice.getPorts() == null ? Stream.of() : slice.getPorts().stream())
-        .map(EndpointPort::getPort)
-        .filter(Objects::nonNull)
-        .findFirst()
+  private int apiPort(Optional<KeptPort> kept) {
+    return KeptPort.apiPort(ServiceStore.slices(client).stream().map(Slice::of).toList(), kept)
+        .or(this::targetPort)
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "EndpointSlice of service default/kubernetes names no port; is an API server"
-                        + " registered?"));
+                    "neither Service default/kubernetes nor its EndpointSlice names the port of the"
+                        + " API servers; is an API server registered?"));
+  }
+
+  /** The last choice, because the first API server writes it and nobody ever updates it. */
+  private Optional<Integer> targetPort() {
+    return Stream.ofNullable(service())
+        .flatMap(service -> service.getSpec().getPorts().stream())
+        .flatMap(port -> Stream.ofNullable(port.getTargetPort()))
+        .flatMap(target -> Stream.ofNullable(target.getIntVal()))
+        .findFirst();
+  }
+
+  private @Nullable Service service() {
+    return client.services().inNamespace("default").withName("kubernetes").get();
   }
 
   private List<String> serviceRanges() {
@@ -89,7 +93,7 @@ public final class ClusterFacts {
   }
 
   private List<String> apiService() {
-    Service service = client.services().inNamespace("default").withName("kubernetes").get();
+    Service service = service();
     return service == null || service.getSpec().getClusterIPs() == null
         ? List.of()
         : service.getSpec().getClusterIPs().stream().map(address -> address + "/32").toList();

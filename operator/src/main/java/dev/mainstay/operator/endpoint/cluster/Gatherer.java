@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * stale.
  */
 public final class Gatherer {
-  private static final Comparator<ControlPlaneEndpoint> OLDEST_FIRST =
+  static final Comparator<ControlPlaneEndpoint> OLDEST_FIRST =
       Comparator.comparing((ControlPlaneEndpoint e) -> e.getMetadata().getCreationTimestamp())
           .thenComparing(e -> e.getMetadata().getName());
 
@@ -109,7 +109,7 @@ public final class Gatherer {
     Instant now = clock.instant();
     EndpointView view = probes.observer().view(name);
     Set<String> served = served(addresses, written.values(), daemonSets.values(), view);
-    ClusterFacts.Facts facts = cluster.facts().now();
+    ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
     List<NamedServer> servers = cluster.servers().now();
     Numbers numbers =
         allocations.numbers(

@@ -65,6 +65,11 @@ public final class Remover {
     return wanted == endpoint.hasFinalizer(FINALIZER);
   }
 
+  /** Whether the data plane goes with this resource, which is being deleted. */
+  public static boolean removes(ControlPlaneEndpoint endpoint) {
+    return endpoint.hasFinalizer(FINALIZER) && hasRightFinalizer(endpoint);
+  }
+
   /** Adds the finalizer if the policy is Delete, and removes it if it is not. */
   public void keepFinalizer(ControlPlaneEndpoint endpoint) {
     if (!hasRightFinalizer(endpoint)) {

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.service.KeptPort;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
@@ -71,6 +72,22 @@ public final class Sources {
         .map(p -> p.getStatus() == null ? null : p.getStatus().getHostIP())
         .filter(a -> a != null)
         .collect(Collectors.toSet());
+  }
+
+  /** The API servers' port, if an endpoint has stored it. */
+  Optional<KeptPort> keptPort() {
+    return configMaps
+        .list(c -> c.getMetadata().getName().equals(KeptPort.CONFIG_MAP))
+        .findFirst()
+        .flatMap(KeptPort::of);
+  }
+
+  /** Name of the oldest endpoint that asks for the Service {@code default/kubernetes}. */
+  Optional<String> oldestWithService() {
+    return endpoints
+        .list(e -> e.getSpec().servesKubernetesService())
+        .min(Gatherer.OLDEST_FIRST)
+        .map(e -> e.getMetadata().getName());
   }
 
   private <T extends HasMetadata> InformerEventSource<T, ControlPlaneEndpoint> ours(

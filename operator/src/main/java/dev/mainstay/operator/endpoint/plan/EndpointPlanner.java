@@ -26,7 +26,7 @@ public final class EndpointPlanner {
    * configurations of all others would change.
    *
    * @param nodes 0 to 64 selected nodes, ready or not, in any order
-   * @param apiPort port of the API servers, from the {@code kubernetes} EndpointSlice
+   * @param apiPort port of the API servers
    * @param previous what was allocated before
    * @param gone nodes that the API server itself said do not exist any more
    * @param foreignRouterIds router ids of other resources

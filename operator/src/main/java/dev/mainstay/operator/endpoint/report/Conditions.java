@@ -11,6 +11,7 @@ import static dev.mainstay.operator.status.ConditionType.HOLDER_UNIQUE;
 import static dev.mainstay.operator.status.ConditionType.PAUSED;
 import static dev.mainstay.operator.status.ConditionType.READY;
 import static dev.mainstay.operator.status.ConditionType.RECONCILING;
+import static dev.mainstay.operator.status.ConditionType.SERVICE_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.STALLED;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -48,6 +49,7 @@ final class Conditions {
           COLD_START_SAFE,
           CERTIFICATE_COVERS_ENDPOINT,
           CLUSTER_USES_ENDPOINT,
+          SERVICE_USES_ENDPOINT,
           PAUSED);
 
   private Conditions() {}
@@ -88,8 +90,9 @@ final class Conditions {
             plan.port(),
             seen.cluster().servers(),
             seen.surroundings().resolved()));
+    put(set, SERVICE_USES_ENDPOINT, outcome.service().line());
     put(set, PAUSED, paused(seen));
-    progress(set, outcome.step(), available, unique);
+    progress(set, outcome.pending(), available, unique);
   }
 
   private static void put(ConditionSet set, ConditionType type, Line line) {

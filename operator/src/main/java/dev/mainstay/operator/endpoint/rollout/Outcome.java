@@ -4,7 +4,9 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Result of one reconcile.
  *
  * @param switchover status of planned moves; null if there is none
+ * @param service state of the Service {@code default/kubernetes}
  */
 public record Outcome(
-    EndpointPlan plan, Rendering rendering, Step step, @Nullable SwitchoverStatus switchover) {
+    EndpointPlan plan,
+    Rendering rendering,
+    Step step,
+    @Nullable SwitchoverStatus switchover,
+    ServiceOutcome service) {
   private static final Duration AFTER_A_STEP = Duration.ofMillis(500);
   private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
   private static final Duration WHILE_IN_DOUBT = Duration.ofSeconds(1);
@@ -23,10 +30,32 @@ public record Outcome(
   /** Events tell of everything that matters. {@code Resync} sends one every 30 seconds as well. */
   private static final Duration AT_REST = Duration.ofSeconds(45);
 
+  /** A result that does not concern the Service. */
+  public Outcome(
+      EndpointPlan plan, Rendering rendering, Step step, @Nullable SwitchoverStatus switchover) {
+    this(plan, rendering, step, switchover, ServiceOutcome.OFF);
+  }
+
+  public Outcome with(ServiceOutcome found) {
+    return new Outcome(plan, rendering, step, switchover, found);
+  }
+
+  /** The step of the data plane. When that is done, what the Service still waits for. */
+  public Step pending() {
+    if (!(step instanceof Step.Done)) {
+      return step;
+    }
+    return switch (service.progress()) {
+      case Verdict.Allow a -> step;
+      case Verdict.Hold h -> new Step.Wait(h.reason(), h.message());
+      case Verdict.Reject r -> new Step.Stop(r.reason(), r.message());
+    };
+  }
+
   /** Time until the next reconcile, unless an event triggers it earlier. */
   public Duration pause(Snapshot seen) {
     Duration pause =
-        switch (step) {
+        switch (pending()) {
           case Step.Done d -> AT_REST;
           case Step.Stop s -> WHILE_STOPPED;
           case Step.Wait w when w.reason() == EndpointReason.SWITCHING_OVER -> AFTER_A_STEP;

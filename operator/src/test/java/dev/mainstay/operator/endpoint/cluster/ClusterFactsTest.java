@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class ClusterFactsTest {
     // When
     ClusterFacts.Facts facts;
     try (var client = client(server)) {
-      facts = new ClusterFacts(client, () -> 0).now();
+      facts = new ClusterFacts(client, () -> 0).now(Optional::empty);
     } finally {
       server.stop(0);
     }
@@ -76,12 +77,13 @@ class ClusterFactsTest {
       // When
       for (int seconds : new int[] {0, 299, 2}) {
         nanos.addAndGet(Duration.ofSeconds(seconds).toNanos()); // overflows, as it may
-        answers.put(SLICES, "{\"items\":[{\"ports\":[{\"port\":%d}]}]}".formatted(ports.size()));
-        ports.add(facts.now().apiPort());
+        answers.put(
+            SLICES, "{\"items\":[{\"ports\":[{\"port\":%d}]}]}".formatted(6443 + ports.size()));
+        ports.add(facts.now(Optional::empty).apiPort());
       }
 
       // Then
-      assertThat(ports).containsExactly(0, 0, 2);
+      assertThat(ports).containsExactly(6443, 6443, 6445);
     } finally {
       server.stop(0);
     }

@@ -1,0 +1,10 @@
+# Pods reach the API through the virtual IP. This needs the chart value kubernetesService.enabled, and
+# --endpoint-reconciler-type=none on every API server: docs/kubernetes-service.md has the commands.
+apiVersion: mainstay.dev/v1alpha1
+kind: ControlPlaneEndpoint
+metadata:
+  name: main
+spec:
+  virtualIPs:
+  - address: 172.30.0.100
+  kubernetesService: VirtualIP

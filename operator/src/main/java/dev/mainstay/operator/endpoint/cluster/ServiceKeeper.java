@@ -1,0 +1,144 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.service.Destination;
+import dev.mainstay.operator.endpoint.service.KeptPort;
+import dev.mainstay.operator.endpoint.service.ServiceObjects;
+import dev.mainstay.operator.endpoint.service.ServiceOutcome;
+import dev.mainstay.operator.endpoint.service.ServiceRules;
+import dev.mainstay.operator.endpoint.service.ServiceTexts;
+import dev.mainstay.operator.endpoint.service.ServiceWish;
+import dev.mainstay.operator.endpoint.service.ServiceWrite;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Carries out {@code spec.kubernetesService}. There is one Service for all endpoints, so they take
+ * turns. An endpoint that does not use the field causes no request.
+ */
+public final class ServiceKeeper {
+  /** Time for kube-proxy to learn of a change. It writes its rules at most once a second. */
+  private static final Duration SPREAD = Duration.ofSeconds(5);
+
+  private final ServiceStore store;
+  private final Sources sources;
+  private final int operatorPort;
+  private final LongSupplier nanos;
+
+  /** By endpoint, when the Service last led to a virtual IP that the endpoint gives up. */
+  private final Map<String, Long> ledToLeaving = new HashMap<>();
+
+  private Optional<Long> labelledSince = Optional.empty();
+  private Optional<Long> markedAt = Optional.empty();
+
+  /** {@code operatorPort}: on which the operator's replicas look for API servers. */
+  public ServiceKeeper(ServiceStore store, Sources sources, int operatorPort, LongSupplier nanos) {
+    this.store = store;
+    this.sources = sources;
+    this.operatorPort = operatorPort;
+    this.nanos = nanos;
+  }
+
+  /**
+   * Writes what is due. Throws KubernetesClientException if the slices cannot be read and a virtual
+   * IP may be about to go.
+   *
+   * @param removing whether the data plane is being removed
+   */
+  public ServiceOutcome step(Snapshot seen, boolean removing) {
+    Optional<Condition> before = condition(seen);
+    if (!seen.spec().servesKubernetesService()
+        && !seen.configMaps().containsKey(KeptPort.CONFIG_MAP)
+        && has(before, EndpointReason.NOT_REQUESTED)) {
+      return ServiceOutcome.OFF;
+    }
+    String oldest = sources.oldestWithService().orElse(seen.name());
+    ServiceWish wish = ServiceWish.of(seen, removing, oldest, operatorPort);
+    try {
+      return step(wish, seen.spec().paused(), before);
+    } catch (KubernetesClientException e) {
+      // A failover must be reported also while etcd elects a leader and requests fail.
+      if (has(before, EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP)
+          && before.orElseThrow().observedGeneration() == seen.generation()) {
+        return new ServiceOutcome(
+            Line.unknown(
+                "The slices of Service default/kubernetes were not read: " + e.getMessage()),
+            false);
+      }
+      throw e;
+    }
+  }
+
+  private synchronized ServiceOutcome step(
+      ServiceWish wish, boolean paused, Optional<Condition> before) {
+    ServiceObjects is = store.read(sources.keptPort());
+    long now = nanos.getAsLong();
+    labelledSince =
+        is.main().owner() == null ? Optional.empty() : Optional.of(labelledSince.orElse(now));
+    boolean involved = is.name(wish.name()) || (wish.wanted() && wish.refusal().isEmpty());
+    Line line =
+        involved
+            ? write(wish, is, paused, has(before, EndpointReason.API_SERVER_WRITES_SERVICE))
+            : wish.refusal().filter(_ -> wish.wanted()).orElse(ServiceTexts.NOT_REQUESTED);
+    if (is.leadToLeaving(wish)) {
+      ledToLeaving.put(wish.name(), nanos.getAsLong());
+    }
+    ledToLeaving.values().removeIf(time -> since(time).compareTo(SPREAD) >= 0);
+    return new ServiceOutcome(line, ledToLeaving.containsKey(wish.name()));
+  }
+
+  /** A failure is only reported, so that the data plane is still looked after. */
+  private Line write(ServiceWish wish, ServiceObjects is, boolean paused, boolean overwritten) {
+    var history =
+        new ServiceRules.History(
+            labelledSince.map(this::since).orElse(Duration.ZERO),
+            markedAt.map(this::since),
+            overwritten);
+    try {
+      // To forget the port needs no special rights, so they may have been taken away already.
+      Destination endpoints =
+          wish.wanted() || is.main().owner() != null ? store.endpoints() : Destination.NONE;
+      ServiceRules.Decision decision = ServiceRules.next(wish, is, endpoints, history);
+      if (paused && !decision.writes().isEmpty()) {
+        return ServiceTexts.paused();
+      }
+      for (ServiceWrite write : decision.writes()) {
+        store.write(wish.name(), write);
+        if (write instanceof ServiceWrite.Mark || write instanceof ServiceWrite.Lead) {
+          markedAt = Optional.of(nanos.getAsLong());
+        }
+      }
+      return decision.line();
+    } catch (KubernetesClientException e) {
+      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+          ? ServiceTexts.forbidden(wish.name())
+          : ServiceTexts.failed(wish.name(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Duration since(long time) {
+    return Duration.ofNanos(nanos.getAsLong() - time);
+  }
+
+  private static Optional<Condition> condition(Snapshot seen) {
+    return Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::conditions).stream()
+        .flatMap(List::stream)
+        .filter(c -> c.type().equals(ConditionType.SERVICE_USES_ENDPOINT.text()))
+        .findFirst();
+  }
+
+  private static boolean has(Optional<Condition> condition, EndpointReason reason) {
+    return condition.filter(c -> c.reason().equals(reason.text())).isPresent();
+  }
+}

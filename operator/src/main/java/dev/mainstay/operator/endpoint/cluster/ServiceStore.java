@@ -1,0 +1,171 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import dev.mainstay.operator.endpoint.service.Destination;
+import dev.mainstay.operator.endpoint.service.KeptPort;
+import dev.mainstay.operator.endpoint.service.ServiceObjects;
+import dev.mainstay.operator.endpoint.service.ServiceWrite;
+import dev.mainstay.operator.endpoint.service.Slice;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.ServerSideApply;
+import io.fabric8.kubernetes.api.model.EndpointAddress;
+import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
+import io.fabric8.kubernetes.api.model.EndpointSubset;
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.EndpointsBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and writes the objects behind the Service {@code default/kubernetes}. Every method throws
+ * KubernetesClientException if a request fails.
+ */
+public final class ServiceStore {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceStore.class);
+  private static final String DEFAULT = "default";
+  private static final String SERVICE_NAME = "kubernetes.io/service-name";
+
+  /** kube-proxy matches the ports of the Service and of its slices by this name. */
+  private static final String PORT_NAME = "https";
+
+  private final KubernetesClient client;
+  private final String namespace;
+
+  /** {@code namespace}: of the operands. */
+  public ServiceStore(KubernetesClient client, String namespace) {
+    this.client = client;
+    this.namespace = namespace;
+  }
+
+  /** All slices of the Service. */
+  static List<EndpointSlice> slices(KubernetesClient client) {
+    return client
+        .discovery()
+        .v1()
+        .endpointSlices()
+        .inNamespace(DEFAULT)
+        .withLabel(SERVICE_NAME, Slice.MAIN)
+        .list()
+        .getItems();
+  }
+
+  /** Needs only rights that the operator always has. */
+  ServiceObjects read(Optional<KeptPort> kept) {
+    List<EndpointSlice> slices = slices(client);
+    return new ServiceObjects(named(slices, Slice.MAIN), named(slices, Slice.BRIDGE), kept);
+  }
+
+  private static Slice named(List<EndpointSlice> slices, String name) {
+    return slices.stream()
+        .filter(slice -> slice.getMetadata().getName().equals(name))
+        .findFirst()
+        .map(Slice::of)
+        .orElse(Slice.MISSING);
+  }
+
+  /** Where the Endpoints lead. Needs the rights of the chart value kubernetesService.enabled. */
+  Destination endpoints() {
+    Endpoints found = client.endpoints().inNamespace(DEFAULT).withName(Slice.MAIN).get();
+    if (found == null || found.getSubsets().size() != 1) {
+      return Destination.NONE;
+    }
+    EndpointSubset subset = found.getSubsets().getFirst();
+    return new Destination(
+        subset.getAddresses().stream().map(EndpointAddress::getIp).toList(),
+        subset.getPorts().isEmpty() ? 0 : subset.getPorts().getFirst().getPort());
+  }
+
+  void write(String owner, ServiceWrite write) {
+    switch (write) {
+      case ServiceWrite.KeepPort w -> ServerSideApply.apply(client, w.port().configMap(namespace));
+      case ServiceWrite.ForgetPort _ ->
+          client.configMaps().inNamespace(namespace).withName(KeptPort.CONFIG_MAP).delete();
+      case ServiceWrite.Lead w -> {
+        // The slice comes first, because kube-proxy reads only slices.
+        ServerSideApply.apply(client, slice(Slice.MAIN, owner, w.to(), w.virtual()));
+        ServerSideApply.apply(client, endpoints(w.to()));
+        log(owner, "Service default/kubernetes now leads to " + w.to().text());
+      }
+      case ServiceWrite.Mark _ ->
+          slice(Slice.MAIN)
+              .patch(
+                  PatchContext.of(PatchType.JSON_MERGE),
+                  Serialization.asJson(
+                      Map.of("metadata", Map.of("labels", Map.of(Labels.ENDPOINT, owner)))));
+      case ServiceWrite.Bridge w -> {
+        ServerSideApply.apply(client, slice(Slice.BRIDGE, owner, w.to(), true));
+        log(owner, "Service default/kubernetes now also leads to " + w.to().text());
+      }
+      case ServiceWrite.DropBridge _ -> slice(Slice.BRIDGE).delete();
+    }
+  }
+
+  private Resource<EndpointSlice> slice(String name) {
+    return client.discovery().v1().endpointSlices().inNamespace(DEFAULT).withName(name);
+  }
+
+  private static EndpointSlice slice(String name, String owner, Destination to, boolean virtual) {
+    var slice =
+        new EndpointSliceBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .withNamespace(DEFAULT)
+            .addToLabels(SERVICE_NAME, Slice.MAIN)
+            .addToLabels("endpointslice.kubernetes.io/managed-by", "mainstay.dev")
+            .addToLabels(Labels.ENDPOINT, owner)
+            .addToAnnotations(
+                virtual ? Map.of(Labels.ADDRESSES, String.join(",", to.addresses())) : Map.of())
+            .endMetadata()
+            .withAddressType("IPv4")
+            .addNewPort()
+            .withName(PORT_NAME)
+            .withPort(to.port())
+            .withProtocol("TCP")
+            .endPort();
+    for (String address : to.addresses()) {
+      slice
+          .addNewEndpoint()
+          .withAddresses(address)
+          .withNewConditions()
+          .withReady(true)
+          .endConditions()
+          .endEndpoint();
+    }
+    return slice.build();
+  }
+
+  private static Endpoints endpoints(Destination to) {
+    return new EndpointsBuilder()
+        .withNewMetadata()
+        .withName(Slice.MAIN)
+        .withNamespace(DEFAULT)
+        // Otherwise kube-controller-manager would copy it into one more slice.
+        .addToLabels("endpointslice.kubernetes.io/skip-mirror", "true")
+        .endMetadata()
+        .addNewSubset()
+        .withAddresses(
+            to.addresses().stream()
+                .map(address -> new EndpointAddressBuilder().withIp(address).build())
+                .toList())
+        .addNewPort()
+        .withName(PORT_NAME)
+        .withPort(to.port())
+        .withProtocol("TCP")
+        .endPort()
+        .endSubset()
+        .build();
+  }
+
+  private static void log(String name, String text) {
+    LOG.atInfo().addKeyValue("name", name).log(text);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.mainstay.operator.endpoint.service;
+
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+
+/** The states of the condition ServiceUsesEndpoint. */
+public final class ServiceTexts {
+  public static final Line NOT_REQUESTED = no(EndpointReason.NOT_REQUESTED, "");
+
+  private static final String FLAG = "--endpoint-reconciler-type=none";
+  private static final String GUIDE = "docs/kubernetes-service.md has the commands.";
+  private static final String UPGRADE =
+      "helm upgrade mainstay CHART -n NAMESPACE --reset-then-reuse-values --set ";
+
+  private ServiceTexts() {}
+
+  static Line leads(Destination virtualIp) {
+    return new Line(
+        Truth.TRUE,
+        EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP,
+        "Service default/kubernetes leads to %s.".formatted(virtualIp.text()));
+  }
+
+  static Line checking() {
+    return no(
+        EndpointReason.CHECKING_SERVICE,
+        "Waiting %d s to see whether an API server still writes EndpointSlice default/kubernetes."
+            .formatted(ServiceRules.QUIET.toSeconds()));
+  }
+
+  static Line awaitsAnswer(Destination virtualIp) {
+    return no(
+        EndpointReason.CHECKING_SERVICE,
+        "Service default/kubernetes gets %s as soon as that address answers."
+            .formatted(virtualIp.text()));
+  }
+
+  static Line handedBack() {
+    return no(
+        EndpointReason.SERVICE_HANDED_BACK,
+        "Service default/kubernetes leads to the API servers again, but none of them writes it."
+            + " Remove %s from them; %s".formatted(FLAG, GUIDE));
+  }
+
+  static Line overwritten(String name) {
+    return no(
+        EndpointReason.API_SERVER_WRITES_SERVICE,
+        asks(name)
+            + "an API server still writes the Endpoints and the EndpointSlice default/kubernetes,"
+            + " so pods also connect to API servers directly. Set %s on every API server; %s"
+                .formatted(FLAG, GUIDE));
+  }
+
+  static Line taken(String name, String oldest) {
+    return no(
+        EndpointReason.SERVICE_TAKEN,
+        asks(name)
+            + "the older ControlPlaneEndpoint %s asks for Service default/kubernetes, too. Remove"
+                .formatted(oldest)
+            + " the field from one of the two.");
+  }
+
+  static Line notIpv4(String name) {
+    return no(
+        EndpointReason.SERVICE_NOT_IPV4,
+        asks(name)
+            + "Service default/kubernetes has IPv6 addresses, and virtual IPs are IPv4. Remove the"
+            + " field, and leave the Service to the API servers.");
+  }
+
+  static Line operatorNeedsService(String name, int operatorPort, int apiPort) {
+    return no(
+        EndpointReason.OPERATOR_NEEDS_SERVICE,
+        asks(name)
+            + "the operator looks for API servers on port %d, and they use %d. It could not repair"
+                .formatted(operatorPort, apiPort)
+            + " a Service on which it depends itself. Run: "
+            + UPGRADE
+            + "operator.apiServerPort="
+            + apiPort);
+  }
+
+  /** The operator lacks the rights. */
+  public static Line forbidden(String name) {
+    return no(
+        EndpointReason.SERVICE_WRITE_FORBIDDEN,
+        "ControlPlaneEndpoint %s: the operator may not write the Endpoints and EndpointSlices of"
+                .formatted(name)
+            + " Service default/kubernetes, which it needs to switch spec.kubernetesService on and"
+            + " off. Run: "
+            + UPGRADE
+            + "kubernetesService.enabled=true");
+  }
+
+  /** A request failed for another reason than missing rights. */
+  public static Line failed(String name, String error) {
+    return no(
+        EndpointReason.RECONCILE_FAILED,
+        "ControlPlaneEndpoint %s: Service default/kubernetes was not updated: %s. It is tried again."
+            .formatted(name, error));
+  }
+
+  /** A write is due, but the resource is paused. */
+  public static Line paused() {
+    return no(
+        EndpointReason.PAUSED_BY_USER,
+        "spec.paused is true, so Service default/kubernetes is not changed. Set it to false to go"
+            + " on.");
+  }
+
+  private static String asks(String name) {
+    return "ControlPlaneEndpoint %s: spec.kubernetesService is VirtualIP, but ".formatted(name);
+  }
+
+  private static Line no(EndpointReason reason, String message) {
+    return new Line(Truth.FALSE, reason, message);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.mainstay.operator.endpoint.service;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.Line;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one ControlPlaneEndpoint wants of the Service, and what it can offer.
+ *
+ * @param wanted whether the spec asks for the virtual IP; false while the resource is removed
+ * @param refusal why it does not get the Service although it asks
+ * @param virtualIp the first address with {@code spec.port}
+ * @param answers whether that address leads to an API server now
+ * @param apiServers the alternative to the virtual IP
+ * @param staying virtual IPs that the endpoint goes on serving
+ */
+public record ServiceWish(
+    String name,
+    boolean wanted,
+    Optional<Line> refusal,
+    Destination virtualIp,
+    boolean answers,
+    Destination apiServers,
+    List<String> staying) {
+
+  /**
+   * Reads the wish from a snapshot.
+   *
+   * @param oldest name of the oldest resource that asks for the Service
+   * @param operatorPort port on which the operator's replicas look for API servers
+   */
+  public static ServiceWish of(Snapshot seen, boolean removing, String oldest, int operatorPort) {
+    List<String> first = seen.addresses().stream().limit(1).toList();
+    int apiPort = seen.cluster().apiPort();
+    Optional<Line> refusal = Optional.empty();
+    if (!oldest.equals(seen.name())) {
+      refusal = Optional.of(ServiceTexts.taken(seen.name(), oldest));
+    } else if (operatorPort != apiPort) {
+      refusal = Optional.of(ServiceTexts.operatorNeedsService(seen.name(), operatorPort, apiPort));
+    }
+    return new ServiceWish(
+        seen.name(),
+        seen.spec().servesKubernetesService() && !removing,
+        refusal,
+        new Destination(first, seen.spec().port()),
+        first.stream().anyMatch(address -> answers(seen, address)),
+        new Destination(apiServers(seen.nodes().values(), seen.backendsDown()), apiPort),
+        removing ? List.of() : seen.addresses());
+  }
+
+  private static boolean answers(Snapshot seen, String address) {
+    if (!seen.isConfigured(address) || seen.backendsUp() == 0) {
+      return false;
+    }
+    if (seen.spec().routed()) {
+      return !seen.announcing().getOrDefault(address, Set.of()).isEmpty();
+    }
+    var answer = seen.holders().answers().get(address);
+    return answer != null && answer.answering() && !seen.holders().oneSided().containsKey(address);
+  }
+
+  /**
+   * Addresses of the API servers that work. If none seems to, all of them: the operator has just
+   * reached one, and an empty Service helps nobody.
+   */
+  static List<String> apiServers(Collection<Node> nodes, Collection<String> down) {
+    List<String> working =
+        addresses(nodes.stream().filter(n -> n.ready() && !down.contains(n.name())).toList());
+    return working.isEmpty() ? addresses(nodes) : working;
+  }
+
+  private static List<String> addresses(Collection<Node> nodes) {
+    return nodes.stream().flatMap(node -> node.internalIp().stream()).toList();
+  }
+}

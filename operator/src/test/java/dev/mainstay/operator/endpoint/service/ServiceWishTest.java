@@ -1,0 +1,80 @@
+package dev.mainstay.operator.endpoint.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.kube.Node;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServiceWishTest {
+  private final Snapshot seen =
+      new SnapshotBuilder(
+              Specs.of(
+                  "virtualIPs: [{address: 192.0.2.101}, {address: 192.0.2.100}], port: 8443,"
+                      + " kubernetesService: VirtualIP"))
+          .node("cp-1", "192.0.2.11", false)
+          .build();
+
+  @Test
+  void firstAddressIsOfferedButDoesNotAnswerBeforeTheRollOut() {
+    // When
+    ServiceWish wish = ServiceWish.of(seen, false, seen.name(), 6443);
+
+    // Then
+    assertThat(wish.wanted()).isTrue();
+    assertThat(wish.refusal()).isEmpty();
+    assertThat(wish.virtualIp().text()).isEqualTo("192.0.2.101:8443");
+    assertThat(wish.answers()).isFalse();
+    assertThat(wish.apiServers().text()).isEqualTo("192.0.2.11:6443");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          OLDEST, OPERATOR_PORT, REASON,               REMEDY
+          first,  6443,          ServiceTaken,         older ControlPlaneEndpoint first
+          main,   7443,          OperatorNeedsService, --set operator.apiServerPort=6443
+          """)
+  void refusalNamesTheRemedy(String oldest, int operatorPort, String reason, String remedy) {
+    // When
+    var refusal = ServiceWish.of(seen, false, oldest, operatorPort).refusal().orElseThrow();
+
+    // Then
+    assertThat(refusal.reason().text()).isEqualTo(reason);
+    assertThat(refusal.message()).contains(remedy);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          SECOND_READY, DOWN, ADDRESSES
+          true,         '',   192.0.2.1 192.0.2.2
+          false,        '',   192.0.2.1
+          true,         cp-1, 192.0.2.2
+          false,        cp-1, 192.0.2.1 192.0.2.2
+          """)
+  void podsGetTheApiServersThatWork(boolean secondReady, String down, String addresses) {
+    // When
+    List<String> found =
+        ServiceWish.apiServers(List.of(node(1, true), node(2, secondReady)), List.of(down));
+
+    // Then
+    assertThat(String.join(" ", found)).isEqualTo(addresses);
+  }
+
+  private static Node node(int i, boolean ready) {
+    return new Node(
+        "cp-" + i, Map.of(), Optional.of("192.0.2." + i), List.of(), List.of(), false, ready);
+  }
+}
