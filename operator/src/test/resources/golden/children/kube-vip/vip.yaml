@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "61385a8ff1"
+        mainstay.dev/config-hash: "a95db8ad73"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -79,6 +79,7 @@ spec:
           capabilities:
             add:
             - "NET_ADMIN"
+            - "NET_BIND_SERVICE"
             - "NET_RAW"
             - "SYS_NICE"
             drop:

@@ -127,6 +127,7 @@ spec:
           capabilities:
             add:
             - "NET_ADMIN"
+            - "NET_BIND_SERVICE"
             - "NET_RAW"
             - "SYS_NICE"
             drop:

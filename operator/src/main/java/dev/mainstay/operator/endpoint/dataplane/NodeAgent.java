@@ -83,9 +83,10 @@ public final class NodeAgent {
             readOnly("vip", "/etc/mainstay/vip"),
             readOnly("token", "/etc/mainstay/token"),
             readOnly("kubelet", "/host/kubelet.conf"))
-        // NET_ADMIN is for addresses and nftables, NET_RAW for ARP. SYS_NICE is for the thread that
-        // has to notice the loss of an address before a backup takes over.
-        .withSecurityContext(root("NET_ADMIN", "NET_RAW", "SYS_NICE").build())
+        // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
+        // NET_BIND_SERVICE is for the port from which the load balancers take commands. SYS_NICE is
+        // for the thread that has to notice the loss of an address before a backup takes over.
+        .withSecurityContext(root("NET_ADMIN", "NET_BIND_SERVICE", "NET_RAW", "SYS_NICE").build())
         // A PodMonitor finds the port by its name. On the node's network both numbers are the same.
         .addNewPort()
         .withName("status")

@@ -38,6 +38,15 @@ public final class NodeHead {
         .redirectedPort()
         .ifPresent(
             port -> file.line(word("# mainstay redirect"), joined(word("port="), port(port))));
+    int apiPort =
+        plan.backends().stream()
+            .mapToInt(EndpointPlan.Backend::port)
+            .findFirst()
+            .orElse(plan.port());
+    file.line(
+        word("# mainstay clients"),
+        joined(word("port="), port(plan.port())),
+        joined(word("api-port="), port(apiPort)));
   }
 
   /** Whether a configuration, or a line of it, has this virtual IP. */

@@ -9,12 +9,15 @@ import static dev.mainstay.operator.endpoint.dataplane.Token.word;
 
 import dev.mainstay.operator.endpoint.dataplane.ConfigWriter;
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.dataplane.Token;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The configuration of each node agent. kube-vip itself reads none: its settings are in its pod,
@@ -70,6 +73,9 @@ final class NodeTexts {
                     joined(word("address="), host(InetAddress.ofLiteral(instance.address()))),
                     joined(word("interface="), networkInterface(candidate.iface())),
                     joined(word("network="), whole(networks.getOrDefault(instance.address(), 0))));
+                if (!plan.spec().routed()) {
+                  peers(file, instance, candidate);
+                }
                 if (kept.contains(instance.address())) {
                   file.line(
                       word(NodeHead.KEEP),
@@ -80,5 +86,24 @@ final class NodeTexts {
               });
     }
     return file.text();
+  }
+
+  /** The nodes that share their lists of clients. With keepalived, they are its VRRP peers. */
+  private static void peers(ConfigWriter file, Instance instance, Candidate self) {
+    Token[] others =
+        instance.candidates().stream()
+            .filter(other -> !other.equals(self))
+            .map(Candidate::source)
+            .sorted()
+            .flatMap(source -> Stream.of(word(","), address(InetAddress.ofLiteral(source))))
+            .skip(1)
+            .toArray(Token[]::new);
+    if (others.length > 0) {
+      file.line(
+          word("# mainstay peers"),
+          joined(word("address="), host(InetAddress.ofLiteral(instance.address()))),
+          joined(word("source="), address(InetAddress.ofLiteral(self.source()))),
+          joined(word("others="), joined(others)));
+    }
   }
 }

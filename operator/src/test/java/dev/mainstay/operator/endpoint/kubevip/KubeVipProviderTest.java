@@ -50,6 +50,23 @@ class KubeVipProviderTest {
       new KubeVipProvider("kube-vip:v1.2.1", new Lease(15, 10, 2));
 
   @Test
+  void agentLearnsWhichNodesShareTheirClients() throws IOException {
+    // Given
+    EndpointPlan plan =
+        plan(
+            "virtualIPs: [{address: 192.0.2.100}]",
+            node("1", "eth0", "eth1"),
+            node("2", "eth0", "eth1"),
+            node("3", "eth0", "eth1"));
+
+    // When
+    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800);
+
+    // Then
+    Golden.of("children", "kube-vip-three-nodes").expect("cp-1.conf", texts.get("cp-1"));
+  }
+
+  @Test
   void kubeVipRunsBesideNodeAgent() throws IOException {
     // Given
     Golden golden = Golden.of("children", "kube-vip");

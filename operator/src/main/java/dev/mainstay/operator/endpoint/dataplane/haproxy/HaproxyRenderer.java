@@ -61,11 +61,13 @@ public final class HaproxyRenderer {
   private final ConfigWriter file = new ConfigWriter();
   private final EndpointPlan plan;
   private final PortSlot slot;
+  private final AgentInterface agent;
   private final HealthCheck check;
   private final LoadBalancer balancing;
 
   private HaproxyRenderer(EndpointPlan plan) {
     this.plan = plan;
+    this.agent = new AgentInterface(file, plan);
     this.slot = new PortSlot(plan.slot());
     this.check = plan.spec().healthCheck();
     this.balancing = plan.spec().loadBalancer();
@@ -85,6 +87,7 @@ public final class HaproxyRenderer {
     renderer.selfCheck();
     renderer.answer();
     renderer.health();
+    renderer.agent.backends();
     return renderer.file.text();
   }
 
@@ -179,8 +182,8 @@ public final class HaproxyRenderer {
           // A dead server has the fewest connections, so leastconn sends it the new ones. Therefore
           // two failed connects mark it down. We do not use "on-marked-down shutdown-sessions": it
           // also ends connections that HAProxy would still redispatch (21 of 900 requests failed at
-          // 100 per second, 0 to 1 without it). Connections to the dead server end by tcp-ut and
-          // keepalive.
+          // 100 per second, 0 to 1 without it). The node agent ends the connections to a server
+          // that cannot serve. Without the agent, tcp-ut and keepalive end those to a dead node.
           file.line(
               word("default-server check check-ssl verify required"),
               word("ca-file /etc/mainstay/ca/ca.crt verifyhost kubernetes.default.svc"),
@@ -305,7 +308,7 @@ public final class HaproxyRenderer {
               status(),
               word("if { path /status }"));
           file.line(word("http-request use-service prometheus-exporter if { path /metrics }"));
-          file.line(word("http-request return status 404"));
+          agent.routes();
         },
         word("frontend health"));
   }
