@@ -41,10 +41,11 @@ ARG JVM_OPTIONS="\
 
 # The same for the node agent, whose heap is a sixth of that. Most of its methods run once a second. With the
 # default threshold the JVM would interpret them for minutes, which takes half as much CPU again.
+# Native access is for the sockets that list and wake clients.
 ARG AGENT_OPTIONS="\
 -XX:+UseSerialGC -Xms6m -Xmn3m -Xmx16m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps \
 -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -Xss256k -XX:CompileThresholdScaling=0.1 \
--Djdk.virtualThreadScheduler.parallelism=2 \
+-Djdk.virtualThreadScheduler.parallelism=2 --enable-native-access=ALL-UNNAMED \
 -XX:+CrashOnOutOfMemoryError -XX:-CreateCoredumpOnCrash -XX:ErrorFile=/dev/stderr \
 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AsyncDeflationInterval=5000 \
 -XX:-UsePerfData -Xlog:aot=off"

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Tells keepalived within milliseconds when the node loses an address from which it speaks VRRP.
@@ -21,9 +22,16 @@ public final class SourceWatch {
 
   private final Machine machine;
   private final Node node;
+  private final Consumer<List<Link>> listener;
   private final SourceLoss loss = new SourceLoss();
 
   public SourceWatch(Machine machine) {
+    this(machine, links -> {});
+  }
+
+  /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
+  public SourceWatch(Machine machine, Consumer<List<Link>> listener) {
+    this.listener = listener;
     this.machine = machine;
     this.node = machine.node();
   }
@@ -34,6 +42,7 @@ public final class SourceWatch {
       return; // a look that failed says nothing
     }
     loss.next(machine.files().active(), links, machine.time().millis()).forEach(this::tell);
+    listener.accept(links);
   }
 
   private void tell(String address, boolean lost) {

@@ -1,11 +1,15 @@
 package dev.mainstay.operator.agent.pages;
 
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The pages of one node. Only clients on the node itself and clients with the token may read status
@@ -18,6 +22,7 @@ public final class NodePages {
   private final Supplier<String> metrics;
   private final Supplier<Page> loadBalancerA;
   private final Supplier<Page> loadBalancerB;
+  private final Function<InetAddress, Optional<String>> clients;
   private volatile Content content = new Content("", 0, List.of());
 
   /**
@@ -39,12 +44,15 @@ public final class NodePages {
    * @param metrics of the agent itself
    * @param loadBalancerA metrics of that load balancer, which serves them only on this node
    * @param loadBalancerB the same for the other one
+   * @param clients this node's client connections for the asking address; empty for a stranger
    */
   public NodePages(
       String node,
       Supplier<String> metrics,
       Supplier<Page> loadBalancerA,
-      Supplier<Page> loadBalancerB) {
+      Supplier<Page> loadBalancerB,
+      Function<InetAddress, Optional<String>> clients) {
+    this.clients = clients;
     this.node = node;
     this.metrics = metrics;
     this.loadBalancerA = loadBalancerA;
@@ -55,8 +63,7 @@ public final class NodePages {
     content = next;
   }
 
-  /** {@code local}: whether the client is on this node. */
-  Page answer(Request request, boolean local) {
+  Page answer(Request request, InetAddress source) {
     return switch (request.path()) {
       case "/healthz" -> Page.text(200, "ok\n");
       case "/whoami" -> Page.text(200, node + "\n");
@@ -65,15 +72,29 @@ public final class NodePages {
               ? Page.text(200, content.backends() + "\n")
               : Page.text(503, "no ready API server\n");
       case "/status", "/metrics", "/metrics/lb-a", "/metrics/lb-b" ->
-          local || accepts(request.authorization())
+          source.isLoopbackAddress() || accepts(request.authorization())
               ? guarded(request.path())
               : new Page(
                   401,
                   "text/plain",
                   "WWW-Authenticate: Bearer\r\n",
                   "the token of Secret mainstay-status-token is needed\n");
+      case "/clients" -> clients(request.authorization(), source);
       default -> Page.text(404, "no such page\n");
     };
+  }
+
+  /**
+   * Another node proves itself by its address, and by a digest of a token. Without the Secret the
+   * address has to do, because a failover must not depend on the API.
+   */
+  private Page clients(String authorization, InetAddress source) {
+    List<String> known = content.digests();
+    boolean agent =
+        known.isEmpty() || Stream.of(authorization.split(" ", -1)).anyMatch(known::contains);
+    return (agent ? clients.apply(source) : Optional.<String>empty())
+        .map(list -> Page.text(200, list))
+        .orElseGet(() -> Page.text(403, "only for the other nodes of this endpoint\n"));
   }
 
   private Page guarded(String path) {

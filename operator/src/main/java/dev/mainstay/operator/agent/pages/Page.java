@@ -34,6 +34,7 @@ public record Page(int code, String type, String headers, String body) {
     return switch (code) {
       case 200 -> "OK";
       case 401 -> "Unauthorized";
+      case 403 -> "Forbidden";
       case 404 -> "Not Found";
       default -> "Service Unavailable";
     };

@@ -180,7 +180,6 @@ public final class PageServer implements AutoCloseable {
 
   private void serve(Connection connection) throws IOException {
     Socket socket = connection.socket;
-    boolean local = socket.getInetAddress().isLoopbackAddress();
     boolean last = false;
     while (!last) {
       Optional<Request> request = Request.parse(head(connection));
@@ -189,7 +188,7 @@ public final class PageServer implements AutoCloseable {
       }
       connection.end = millis.getAsLong() + ANSWER_MILLIS;
       last = request.get().last();
-      Page page = pages.answer(request.get(), local);
+      Page page = pages.answer(request.get(), socket.getInetAddress());
       socket.getOutputStream().write(page.bytes(last, request.get().method().equals("HEAD")));
       connection.end = millis.getAsLong() + IDLE_MILLIS;
     }

@@ -16,6 +16,9 @@ final class KeepalivedReader {
   private final List<Vrrp> vrrp = new ArrayList<>();
   private final List<Vrrp> keeps = new ArrayList<>();
   private final Map<String, Integer> networks = new TreeMap<>();
+  private final List<Vrrp> kubeVipPeers = new ArrayList<>();
+  private int clientPort;
+  private int apiPort;
   private boolean first = true;
   private String node = "";
   private long generation;
@@ -55,6 +58,16 @@ final class KeepalivedReader {
         if (!network.isEmpty()) {
           networks.put(vip(words).address(), number(network));
         }
+      }
+      case "clients" -> {
+        clientPort = number(value(words, "port="));
+        apiPort = number(value(words, "api-port="));
+      }
+      case "peers" -> {
+        Vip vip = vip(words);
+        List<String> others = List.of(value(words, "others=").split(",", -1));
+        kubeVipPeers.add(
+            new Vrrp(vip.address(), vip.nic(), value(words, "source="), 0, 0, 0, others));
       }
       case "take" -> takes.add(vip(words));
       case "keep" -> {
@@ -113,7 +126,10 @@ final class KeepalivedReader {
         takes,
         vrrp,
         keeps,
-        networks);
+        networks,
+        clientPort == 0
+            ? WakeUpConfig.NONE
+            : new WakeUpConfig(clientPort, apiPort, networks.isEmpty() ? vrrp : kubeVipPeers));
   }
 
   private static Vip vip(String[] words) {

@@ -33,7 +33,8 @@ public record KeepalivedText(
     List<Vip> takes,
     List<Vrrp> vrrp,
     List<Vrrp> keeps,
-    Map<String, Integer> networks) {
+    Map<String, Integer> networks,
+    WakeUpConfig wakeUp) {
   /** The node has no configuration. */
   public static final KeepalivedText NONE =
       new KeepalivedText(
@@ -47,7 +48,8 @@ public record KeepalivedText(
           List.of(),
           List.of(),
           List.of(),
-          Map.of());
+          Map.of(),
+          WakeUpConfig.NONE);
 
   public KeepalivedText {
     instances = List.copyOf(instances);

@@ -46,7 +46,8 @@ public final class ReportJson {
         new Field("listening", report.listening()),
         new Field("speaksVrrp", report.speaksVrrp()),
         new Field(
-            "kubelet", kubelet == null ? null : List.of(new Field("server", kubelet.server()))));
+            "kubelet", kubelet == null ? null : List.of(new Field("server", kubelet.server()))),
+        new Field("woken", report.woken().isEmpty() ? null : new TreeMap<>(report.woken())));
   }
 
   private static List<Field> vrrp(NodeReport.Vrrp vrrp) {

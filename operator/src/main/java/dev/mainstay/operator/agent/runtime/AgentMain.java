@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
 import dev.mainstay.operator.agent.node.ConfigFolder;
+import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.HostFiles;
 import dev.mainstay.operator.agent.node.LocalNode;
 import dev.mainstay.operator.agent.node.Machine;
@@ -48,6 +49,7 @@ public final class AgentMain {
   private final Machine machine;
   private final Agent agent;
   private final SourceWatch sources;
+  private final DeadConnections deadConnections;
   private final Figures figures;
   private final NodePages pages;
   private final Changes changes;
@@ -71,7 +73,9 @@ public final class AgentMain {
     Path configurations = root.resolve("etc/mainstay/vip");
     var files = new RunFolder(root.resolve("run/mainstay"));
     machine = new Machine(new LocalNode(clock::millis), files, slot, clock, this::log);
-    sources = new SourceWatch(machine);
+    var held = new HeldAddresses(machine);
+    sources = new SourceWatch(machine, held::update);
+    deadConnections = new DeadConnections(machine, held);
     agent =
         new Agent(
             machine,
@@ -83,9 +87,10 @@ public final class AgentMain {
     pages =
         new NodePages(
             node,
-            figures::text,
+            () -> figures.text() + deadConnections.metrics(),
             new LoadBalancerPage(slot.healthPortA()),
-            new LoadBalancerPage(slot.healthPortB()));
+            new LoadBalancerPage(slot.healthPortB()),
+            deadConnections::clientsPage);
     changes = new Changes(configurations, files.folder().resolve("vrrp"));
   }
 
@@ -113,6 +118,8 @@ public final class AgentMain {
     start("rounds", this::endIfStuck);
     round();
     log("ready %d ms after the start of the JVM".formatted(figures.ready()));
+    start("wake-up", deadConnections::wakeClients);
+    start("backends", deadConnections::watchBackends);
     while (true) {
       pause();
       round();
@@ -183,7 +190,8 @@ public final class AgentMain {
     rounds.incrementAndGet();
     try {
       Agent.Findings found = agent.round();
-      pages.show(new NodePages.Content(status(found.report()), found.backends(), found.digests()));
+      NodeReport report = deadConnections.after(found);
+      pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {
       log("this round failed: " + e);
     }

@@ -64,7 +64,7 @@ final class AnswerPort implements VipWatch.Line {
 
   private Optional<String> answerSince(long started) {
     long end = started + TIMEOUT.toNanos();
-    try (var connection = new Connection(target, nanos, end)) {
+    try (var connection = new Connection(target, null, nanos, end)) {
       Connection.Answer answer = connection.ask(REQUEST, end);
       return answer.status() == 200 ? firstWord(answer.body()) : Optional.empty();
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 connection that stays open for further requests. For one thread at a time. */
 final class Connection implements AutoCloseable {
@@ -30,12 +32,17 @@ final class Connection implements AutoCloseable {
   /**
    * Connects to a server.
    *
+   * @param source own address of the connection; null leaves the choice to the kernel
    * @param nanos monotonic nanoseconds
    * @param end time on {@code nanos} until which the server must accept the connection
    */
-  Connection(InetSocketAddress server, LongSupplier nanos, long end) throws IOException {
+  Connection(InetSocketAddress server, @Nullable InetAddress source, LongSupplier nanos, long end)
+      throws IOException {
     this.nanos = nanos;
     try {
+      if (source != null) {
+        socket.bind(new InetSocketAddress(source, 0));
+      }
       socket.connect(server, millisUntil(end));
     } catch (IOException e) {
       close();

@@ -1,12 +1,14 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client that keeps one connection open to each server. Safe for concurrent use.
@@ -21,11 +23,18 @@ public final class Connections {
   private static final Duration KEPT = Duration.ofSeconds(5);
 
   private final LongSupplier nanos;
+  private final @Nullable InetAddress source;
   private final Map<InetSocketAddress, Idle> idle = new ConcurrentHashMap<>();
 
   /** {@code nanos}: monotonic nanoseconds. */
   public Connections(LongSupplier nanos) {
+    this(nanos, null);
+  }
+
+  /** {@code source}: own address of all connections; null leaves the choice to the kernel. */
+  public Connections(LongSupplier nanos, @Nullable InetAddress source) {
     this.nanos = nanos;
+    this.source = source;
   }
 
   /** A connection that waits for the next request. */
@@ -55,7 +64,7 @@ public final class Connections {
 
   private Optional<Connection> opened(InetSocketAddress server, long end) {
     try {
-      return Optional.of(new Connection(server, nanos, end));
+      return Optional.of(new Connection(server, source, nanos, end));
     } catch (IOException e) {
       return Optional.empty();
     }

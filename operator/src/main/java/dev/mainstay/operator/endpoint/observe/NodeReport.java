@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param speaksVrrp whether any program on the node does, including programs that do not belong to
  *     Mainstay
+ * @param woken by virtual IP, how many clients the node woke when it got the address the last time
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -26,13 +27,28 @@ public record NodeReport(
     List<Nic> interfaces,
     List<Integer> listening,
     boolean speaksVrrp,
-    @Nullable Kubelet kubelet) {
+    @Nullable Kubelet kubelet,
+    Map<String, Integer> woken) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
     loadBalancers = loadBalancers == null ? Map.of() : Map.copyOf(loadBalancers);
     interfaces = interfaces == null ? List.of() : List.copyOf(interfaces);
     listening = listening == null ? List.of() : List.copyOf(listening);
+    woken = woken == null ? Map.of() : Map.copyOf(woken);
+  }
+
+  /** The report of a node that has had no virtual IP yet. */
+  public NodeReport(
+      String node,
+      List<Vrrp> vrrp,
+      @Nullable Config config,
+      Map<String, LoadBalancer> loadBalancers,
+      List<Nic> interfaces,
+      List<Integer> listening,
+      boolean speaksVrrp,
+      @Nullable Kubelet kubelet) {
+    this(node, vrrp, config, loadBalancers, interfaces, listening, speaksVrrp, kubelet, Map.of());
   }
 
   /**
@@ -130,7 +146,12 @@ public record NodeReport(
 
   NodeReport withInterfaces(List<Nic> others) {
     return new NodeReport(
-        node, vrrp, config, loadBalancers, others, listening, speaksVrrp, kubelet);
+        node, vrrp, config, loadBalancers, others, listening, speaksVrrp, kubelet, woken);
+  }
+
+  public NodeReport withWoken(Map<String, Integer> counts) {
+    return new NodeReport(
+        node, vrrp, config, loadBalancers, interfaces, listening, speaksVrrp, kubelet, counts);
   }
 
   /** Virtual IPs on which clients reach this node. */

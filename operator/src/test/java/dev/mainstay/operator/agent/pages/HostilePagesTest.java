@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +79,8 @@ class HostilePagesTest {
               "cp-1",
               () -> "m".repeat(everythingElse.length / 100),
               () -> Page.text(200, ""),
-              () -> Page.text(200, ""));
+              () -> Page.text(200, ""),
+              asking -> Optional.empty());
       pages.show(new Content("s".repeat(3000), 3, List.of()));
       var server =
           new PageServer(

@@ -3,7 +3,9 @@ package dev.mainstay.operator.agent.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.pages.NodePages.Content;
+import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +23,9 @@ class NodePagesTest {
           "cp-1",
           () -> "own\n",
           () -> Page.text(200, "a\n"),
-          () -> Page.text(503, "this load balancer does not answer\n"));
+          () -> Page.text(503, "this load balancer does not answer\n"),
+          asking ->
+              Optional.of("list\n").filter(list -> asking.getHostAddress().equals("192.0.2.12")));
 
   @ParameterizedTest(name = "{0}: here {1}, from elsewhere {2}, with token {3}")
   @CsvSource({
@@ -80,8 +84,33 @@ class NodePagesTest {
     assertThat(answer("/backends", "", true)).isEqualTo("503 no ready API server");
   }
 
+  @ParameterizedTest(name = "from {0} with digest {1}, node knows digests {2}: {3}")
+  @CsvSource({
+    "192.0.2.12, 1, true, 200",
+    "192.0.2.12, -1, true, 403",
+    "192.0.2.12, -1, false, 200",
+    "192.0.2.50, 1, true, 403",
+    "192.0.2.50, -1, false, 403",
+    "127.0.0.1, 1, true, 403"
+  })
+  void onlyAgentsOfOtherNodesGetTheClients(String source, int digest, boolean known, int code) {
+    // Given
+    pages.show(new NodePages.Content("{}", 3, known ? DIGESTS : List.of()));
+    String authorization = "Node unknown " + (digest < 0 ? "" : DIGESTS.get(digest));
+
+    // When
+    Page page =
+        pages.answer(
+            new Request("GET", "/clients", authorization, false), InetAddress.ofLiteral(source));
+
+    // Then
+    assertThat(page.code()).isEqualTo(code);
+    assertThat(page.body().equals("list\n")).isEqualTo(code == 200);
+  }
+
   private String answer(String path, String authorization, boolean local) {
-    Page page = pages.answer(new Request("GET", path, authorization, false), local);
+    InetAddress source = InetAddress.ofLiteral(local ? "127.0.0.1" : "192.0.2.50");
+    Page page = pages.answer(new Request("GET", path, authorization, false), source);
     return page.code() + " " + page.body().strip();
   }
 }

@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +34,11 @@ class PageServerTest {
   void start() throws IOException {
     var pages =
         new NodePages(
-            "cp-1", () -> "m".repeat(200_000), () -> Page.text(200, ""), () -> Page.text(200, ""));
+            "cp-1",
+            () -> "m".repeat(200_000),
+            () -> Page.text(200, ""),
+            () -> Page.text(200, ""),
+            asking -> Optional.empty());
     pages.show(new Content("{}", 3, List.of()));
     server =
         new PageServer(

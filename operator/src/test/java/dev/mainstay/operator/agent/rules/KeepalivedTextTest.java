@@ -22,6 +22,9 @@ class KeepalivedTextTest {
   void readsTextOfTheOperator() throws IOException {
     // Given
     String file = Files.readString(GOLDEN.resolve("port-of-the-api-servers/cp-2.conf"));
+    var instance =
+        new Vrrp(
+            "192.0.2.100", "eth0", "192.0.2.12", 51, 170, 100, List.of("192.0.2.11", "192.0.2.13"));
 
     // When
     KeepalivedText text = KeepalivedText.parse(file);
@@ -38,17 +41,10 @@ class KeepalivedTextTest {
                 OptionalInt.empty(),
                 List.of(new Vip("192.0.2.100/32", "eth0")),
                 List.of(),
-                List.of(
-                    new Vrrp(
-                        "192.0.2.100",
-                        "eth0",
-                        "192.0.2.12",
-                        51,
-                        170,
-                        100,
-                        List.of("192.0.2.11", "192.0.2.13"))),
+                List.of(instance),
                 List.of(),
-                Map.of()));
+                Map.of(),
+                new WakeUpConfig(6443, 6443, List.of(instance))));
     assertThat(text.peers()).containsExactly("192.0.2.11", "192.0.2.13");
     assertThat(text.ownAddress()).contains("192.0.2.12");
   }

@@ -38,7 +38,8 @@ class ReportJsonTest {
               List.of(new Nic("eth0", "02:00:00:00:00:11", List.of("192.0.2.11/24", "::1/128"))),
               List.of(22, 6443),
               true,
-              new Kubelet("https://192.0.2.11:6443")));
+              new Kubelet("https://192.0.2.11:6443"),
+              Map.of("192.0.2.100", 17)));
 
   private static final Answer EMPTY =
       new Answer(

@@ -1,0 +1,21 @@
+package dev.mainstay.operator.agent.backends;
+
+import java.util.List;
+
+/** Both load balancers of this node. Tests have a fake. */
+public interface LoadBalancers {
+  /** The API servers in their configuration; empty if neither says so. */
+  List<Backend> backends();
+
+  /** Makes a health check now. Returns the HTTP answer with its head; empty text without one. */
+  String check(Backend backend);
+
+  /** New connections go to other servers, until the server passes its health checks. */
+  void markDown(Backend backend);
+
+  /** Takes {@link #markDown} back. */
+  void markUp(Backend backend);
+
+  /** Ends all connections to the server. */
+  void endConnections(Backend backend);
+}

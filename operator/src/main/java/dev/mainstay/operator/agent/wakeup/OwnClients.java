@@ -1,0 +1,162 @@
+package dev.mainstay.operator.agent.wakeup;
+
+import dev.mainstay.operator.agent.kernel.Tcp;
+import dev.mainstay.operator.agent.node.HeldAddresses;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Lists this node's client connections for the other nodes. Safe for concurrent use. */
+public final class OwnClients {
+  /** All other nodes ask at the same moment of each second, and share one look at the kernel. */
+  private static final int REUSE_MILLIS = 500;
+
+  /** The new holder asks every second. After a split, it may need some seconds to get through. */
+  private static final int REMEMBER_MILLIS = 15_000;
+
+  private record Remembered(Clients clients, long until) {}
+
+  private final Map<String, Remembered> remembered = new HashMap<>();
+  private final Machine machine;
+  private final Tcp tcp;
+  private final HeldAddresses held;
+  private Map<String, Clients> clients = Map.of();
+  private long readAt = -REUSE_MILLIS;
+  private String problem = "";
+  private boolean overLimit;
+
+  /** Whether the kernel may have connections although the last look found none. */
+  private volatile boolean changed = true;
+
+  public OwnClients(Machine machine, Tcp tcp, HeldAddresses held) {
+    this.machine = machine;
+    this.tcp = tcp;
+    this.held = held;
+    held.onChange(() -> changed = true);
+  }
+
+  /** The lists of the virtual IPs that the asking node may hold; empty if it may hold none. */
+  public synchronized Optional<String> page(InetAddress asking) {
+    WakeUpConfig config = machine.files().active().wakeUp();
+    List<String> shared =
+        config.instances().stream()
+            .filter(instance -> instance.peers().contains(asking.getHostAddress()))
+            .map(Vrrp::address)
+            .toList();
+    if (shared.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean mayHaveClients = changed || !held.get().isEmpty() || !clients.isEmpty();
+    if (mayHaveClients && machine.time().millis() - readAt >= REUSE_MILLIS) {
+      read(config);
+    }
+    return Optional.of(ClientList.format(shared.stream().map(this::list).toList()));
+  }
+
+  private ClientList list(String address) {
+    boolean here = held.get().contains(address);
+    Remembered closed = remembered.get(address);
+    if (closed != null && !here && machine.time().millis() < closed.until) {
+      return new ClientList(address, false, closed.clients);
+    }
+    remembered.remove(address);
+    return new ClientList(address, here, clients.getOrDefault(address, Clients.NONE));
+  }
+
+  /** Goes on listing the clients of a lost address for a while, although their sockets close. */
+  synchronized void remember(String address) {
+    read(machine.files().active().wakeUp());
+    remembered.put(
+        address,
+        new Remembered(
+            clients.getOrDefault(address, Clients.NONE),
+            machine.time().millis() + REMEMBER_MILLIS));
+  }
+
+  /** Number of connections in the lists. */
+  public synchronized int listed() {
+    return clients.values().stream().mapToInt(Clients::size).sum();
+  }
+
+  /** Whether the node has more connections than it lists. */
+  public synchronized boolean overLimit() {
+    return overLimit;
+  }
+
+  private void read(WakeUpConfig config) {
+    changed = false;
+    var found = new Collector(config, machine.slot().redirectTarget());
+    String before = problem;
+    try {
+      tcp.established(found::add);
+      overLimit = found.count > ClientList.LIMIT;
+      problem =
+          overLimit
+              ? "more than %d client connections: after a failover, the others are not woken"
+                  .formatted(ClientList.LIMIT)
+              : "";
+    } catch (IOException e) {
+      problem =
+          "client connections cannot be listed, so a failover wakes none (%s). Load the kernel module tcp_diag"
+              .formatted(e.getMessage());
+    }
+    if (!problem.isEmpty() && !problem.equals(before)) {
+      machine.log().accept(problem);
+    }
+    clients = found.byAddress();
+    readAt = machine.time().millis();
+  }
+
+  /** Picks the API's clients from all connections of the node. */
+  private static final class Collector {
+    private final Map<InetAddress, LongStream.Builder> entries = new HashMap<>();
+    private final WakeUpConfig config;
+    private final int redirectTarget;
+    private int count;
+
+    Collector(WakeUpConfig config, int redirectTarget) {
+      this.config = config;
+      this.redirectTarget = redirectTarget;
+      for (Vrrp instance : config.instances()) {
+        if (InetAddress.ofLiteral(instance.address()) instanceof Inet4Address address) {
+          entries.put(address, LongStream.builder());
+        }
+      }
+    }
+
+    /** Returns false at the first client above the limit. */
+    boolean add(Tcp.Connection connection) {
+      int port = connection.local().getPort();
+      if (port != config.port() && port != config.apiPort() && port != redirectTarget) {
+        return true;
+      }
+      InetAddress address = connection.local().getAddress();
+      LongStream.Builder list = entries.get(address);
+      // A client on this node has the virtual IP as its own address, so no packet can reach it.
+      if (list == null || address.equals(connection.remote().getAddress())) {
+        return true;
+      }
+      if (++count > ClientList.LIMIT) {
+        return false;
+      }
+      list.add(Clients.entry(connection.remote(), port));
+      return true;
+    }
+
+    /** Without addresses that have no client. */
+    Map<String, Clients> byAddress() {
+      Map<String, Clients> all = new HashMap<>();
+      entries.forEach((ip, list) -> all.put(ip.getHostAddress(), Clients.of(list.build())));
+      all.values().removeIf(list -> list.size() == 0);
+      return all;
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.mainstay.operator.agent.wakeup;
+
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.rules.WakeUpConfig;
+
+/** Closes the sockets that the kernel keeps on a virtual IP after this node has lost it. */
+record StaleSockets(Machine machine) {
+  /** Their own address is the virtual IP, so no segment of the new holder can reach them. */
+  void closeLocalClients(String address, WakeUpConfig config) {
+    close(
+        address,
+        "dst %s and ( dport = :%d or dport = :%d )"
+            .formatted(address, config.port(), config.apiPort()),
+        "local clients");
+  }
+
+  /**
+   * The kernel forwards no packet for which it finds a socket. So as long as these exist, the pods
+   * of this node cannot answer the new holder.
+   */
+  void closeServers(String address, WakeUpConfig config) {
+    close(
+        address,
+        "( sport = :%d or sport = :%d or sport = :%d )"
+            .formatted(config.port(), config.apiPort(), machine.slot().redirectTarget()),
+        "other clients");
+  }
+
+  private void close(String address, String filter, String whose) {
+    // ss prints each socket, and many thousands of lines would not fit into the heap.
+    String count =
+        machine
+            .node()
+            .run(
+                "sh",
+                "-c",
+                "ss -K -H -t -n state connected \"$0\" | wc -l",
+                "src %s and %s".formatted(address, filter))
+            .text()
+            .strip();
+    if (!count.equals("0")) {
+      machine
+          .log()
+          .accept(
+              "%s has left this node; closed connections of %s: %s"
+                  .formatted(address, whose, count));
+    }
+  }
+}

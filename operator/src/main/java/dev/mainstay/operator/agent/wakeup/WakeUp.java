@@ -1,0 +1,187 @@
+package dev.mainstay.operator.agent.wakeup;
+
+import dev.mainstay.operator.agent.kernel.Tcp;
+import dev.mainstay.operator.agent.node.HeldAddresses;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Makes the clients of a former holder reconnect.
+ *
+ * <p>A client that only waits for events never learns that the other end of its connection is gone.
+ * So the new holder sends it a segment with wrong numbers. The client answers with the right ones,
+ * and the new holder's kernel, which has no such connection, resets it. A connection that works
+ * only sends one ACK more. Nothing waits for this work, least of all the address.
+ */
+public final class WakeUp {
+  private final Machine machine;
+  private final Tcp tcp;
+  private final HeldAddresses held;
+  private final OwnClients own;
+  private final PeerPages pages;
+  private final Runnable moreWork;
+  private final WakeUpPlan plan;
+  private final Set<Peer> fetching = ConcurrentHashMap.newKeySet();
+  private final AtomicLong segments = new AtomicLong();
+  private final AtomicLong errors = new AtomicLong();
+  private String problem = "";
+
+  /** Another node's address, and this node's in the same network. */
+  private record Peer(String address, String source) {}
+
+  /** {@code moreWork}: called when {@link #step} should run soon. It must return at once. */
+  public WakeUp(
+      Machine machine,
+      Tcp tcp,
+      HeldAddresses held,
+      OwnClients own,
+      PeerPages pages,
+      Runnable moreWork) {
+    this.machine = machine;
+    this.tcp = tcp;
+    this.held = held;
+    this.own = own;
+    this.pages = pages;
+    this.moreWork = moreWork;
+    this.plan = new WakeUpPlan(machine.slot().redirectTarget());
+    held.onChange(moreWork);
+  }
+
+  /**
+   * Fetches the lists that are due. Called once a second.
+   *
+   * @param threads a dead node must delay neither the caller nor the lists of the others
+   */
+  public void fetch(List<String> digests, Executor threads) {
+    WakeUpConfig config = machine.files().active().wakeUp();
+    Map<Peer, List<String>> shared = new HashMap<>();
+    for (Vrrp instance : config.instances()) {
+      for (String peer : instance.peers()) {
+        shared
+            .computeIfAbsent(new Peer(peer, instance.source()), p -> new ArrayList<>())
+            .add(instance.address());
+      }
+    }
+    long now = machine.time().millis();
+    plan.retain(shared.keySet().stream().map(Peer::address).collect(Collectors.toSet()), now);
+    shared.forEach(
+        (peer, addresses) -> {
+          if (!fetching.contains(peer) && plan.ask(peer.address, addresses, now)) {
+            threads.execute(() -> fetch(peer, addresses, digests, config.port()));
+          }
+        });
+  }
+
+  private void fetch(Peer peer, List<String> addresses, List<String> digests, int port) {
+    if (!fetching.add(peer)) {
+      return;
+    }
+    try {
+      for (ClientList list :
+          pages
+              .fetch(peer.source, peer.address, digests)
+              .flatMap(ClientList::parse)
+              .orElse(List.of())) {
+        if (addresses.contains(list.address())
+            && plan.received(peer.address, list, port, machine.time().millis())) {
+          moreWork.run();
+        }
+      }
+    } finally {
+      fetching.remove(peer);
+    }
+  }
+
+  /** Does what is due. Returns the milliseconds until it should run again. For one thread. */
+  public long step() {
+    WakeUpConfig config = machine.files().active().wakeUp();
+    Set<String> moving =
+        config.instances().stream()
+            .map(Vrrp::address)
+            .filter(held.get()::contains)
+            .collect(Collectors.toSet());
+    var stale = new StaleSockets(machine);
+    for (String lost : plan.hold(moving, config.port(), machine.time().millis())) {
+      // A node that has left the endpoint no longer knows the ports.
+      if (config.port() > 0) {
+        stale.closeLocalClients(lost, config);
+      }
+    }
+    for (String address : plan.takenOver(machine.time().millis())) {
+      own.remember(address);
+      stale.closeServers(address, config);
+    }
+    plan.next(machine.time().millis()).ifPresent(this::send);
+    var due = plan.due();
+    return due.isEmpty() ? Long.MAX_VALUE : due.getAsLong() - machine.time().millis();
+  }
+
+  /**
+   * A raw socket gets a copy of all TCP that arrives for its address, so it is open only for one
+   * burst.
+   */
+  private void send(Burst burst) {
+    Clients clients = burst.clients();
+    LongStream.Builder accepted = LongStream.builder();
+    Optional<IOException> failure = Optional.empty();
+    try (Tcp.Sender sender = tcp.sender(InetAddress.ofLiteral(burst.address()))) {
+      for (int i = 0; i < clients.size(); i++) {
+        try {
+          sender.send(burst.segment(), clients.serverPort(i), clients.client(i));
+          accepted.add(Clients.entry(clients.client(i), clients.serverPort(i)));
+        } catch (IOException e) {
+          failure = Optional.of(e);
+        }
+      }
+    } catch (IOException e) {
+      failure = Optional.of(e);
+    }
+    Clients sent = Clients.of(accepted.build());
+    segments.addAndGet(sent.size());
+    errors.addAndGet(clients.size() - sent.size());
+    if (burst.first()) {
+      plan.sent(burst.address(), sent, machine.time().millis());
+    }
+    failure.ifPresent(e -> complain(burst.address(), e));
+  }
+
+  private void complain(String address, IOException e) {
+    String text =
+        "a client of %s cannot be woken (%s). A firewall on this node has to let packets out that connection tracking calls INVALID"
+            .formatted(address, e.getMessage());
+    if (!text.equals(problem)) {
+      machine.log().accept(text);
+    }
+    problem = text;
+  }
+
+  /** By virtual IP, how many clients this node woke when it got the address the last time. */
+  public Map<String, Integer> woken() {
+    return plan.woken();
+  }
+
+  /** Segments that were sent. */
+  public long segments() {
+    return segments.get();
+  }
+
+  /** Segments that the kernel refused. */
+  public long errors() {
+    return errors.get();
+  }
+}
