@@ -508,6 +508,11 @@ spec:
                           description: The new holder.
                           maxLength: 253
                           type: string
+                        wokenClients:
+                          description: Open connections of the former holder whose clients the new holder told to reconnect. Absent if the new holder did not report it.
+                          maximum: 1000000.0
+                          minimum: 0.0
+                          type: integer
                       required:
                       - address
                       - at
@@ -563,6 +568,11 @@ spec:
                         description: The new holder.
                         maxLength: 253
                         type: string
+                      wokenClients:
+                        description: Open connections of the former holder whose clients the new holder told to reconnect. Absent if the new holder did not report it.
+                        maximum: 1000000.0
+                        minimum: 0.0
+                        type: integer
                     required:
                     - address
                     - at

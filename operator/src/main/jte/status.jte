@@ -81,7 +81,7 @@
 @else
 <ol>
 @for(var entry : view.moves())
-<li><time>${entry.time()}</time> <strong>${entry.move().what()}</strong> ${entry.move().address()}: ${entry.move().nodes()}, ${entry.outage()}
+<li><time>${entry.time()}</time> <strong>${entry.move().what()}</strong> ${entry.move().address()}: ${entry.move().nodes()}, ${entry.outage()}${entry.move().woken()}
 <div class="bar ${entry.move().planned() ? "planned" : ""}" style="width: ${entry.share()}%"></div></li>
 @endfor
 </ol>

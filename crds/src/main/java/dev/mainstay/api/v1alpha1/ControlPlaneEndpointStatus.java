@@ -154,7 +154,35 @@ public record ControlPlaneEndpointStatus(
           @JsonPropertyDescription("Why it moved: docs/conditions.md#causes-of-a-move.")
           String cause,
       @Size(max = 16) @JsonPropertyDescription("Nodes whose replicas saw the move.")
-          @Nullable List<@Size(max = 253) String> observers) {}
+          @Nullable List<@Size(max = 253) String> observers,
+      @Min(0)
+          @Max(Failover.MOST_WOKEN_CLIENTS)
+          @JsonPropertyDescription(
+              "Open connections of the former holder whose clients the new holder told to reconnect."
+                  + " Absent if the new holder did not report it.")
+          @Nullable Integer wokenClients) {
+    /** The limit of {@code wokenClients} in the schema. */
+    public static final int MOST_WOKEN_CLIENTS = 1_000_000;
+
+    /** A move of which it is not known how many clients were woken. */
+    public Failover(
+        String address,
+        @Nullable String from,
+        String to,
+        String at,
+        @Nullable Integer outageMillis,
+        @Nullable String outage,
+        Kind kind,
+        String cause,
+        @Nullable List<String> observers) {
+      this(address, from, to, at, outageMillis, outage, kind, cause, observers, null);
+    }
+
+    public Failover withWokenClients(int count) {
+      return new Failover(
+          address, from, to, at, outageMillis, outage, kind, cause, observers, count);
+    }
+  }
 
   /** Planned moves. Each one is also in the failover history, with its measured outage. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -35,7 +35,7 @@ public record TimelineEntry(Move move, int share) {
   public String outage() {
     return move.outageMillis() == null
         ? "outage not measured"
-        : move.outageMillis() + " ms without an answer";
+        : move.outageMillis() + " ms without an answer to new connections";
   }
 
   private static long millis(Move move) {

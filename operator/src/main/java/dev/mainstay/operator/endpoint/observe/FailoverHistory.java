@@ -224,7 +224,8 @@ public final class FailoverHistory {
         measured == null ? NOT_MEASURED : measured + "ms",
         old.kind(),
         old.cause(),
-        observers(old.observers() == null ? List.of() : old.observers(), move));
+        observers(old.observers() == null ? List.of() : old.observers(), move),
+        old.wokenClients());
   }
 
   /**

@@ -158,9 +158,15 @@ public final class EndpointPage {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("LAST MOVES", "VIRTUAL IP", "HOLDER", "OUTAGE", "WHAT"));
     for (Move move : moves.subList(0, Math.min(MOVES, moves.size()))) {
-      rows.add(List.of(time(move.at()), move.address(), move.nodes(), outage(move), move.what()));
+      rows.add(
+          List.of(
+              time(move.at()),
+              move.address(),
+              move.nodes(),
+              outage(move),
+              move.what() + move.woken()));
     }
-    return TextTable.of(rows);
+    return TextTable.of(rows) + "OUTAGE is the time in which new connections failed.\n";
   }
 
   private static String outage(Move move) {

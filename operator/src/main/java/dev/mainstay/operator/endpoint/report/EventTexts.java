@@ -105,12 +105,18 @@ final class EventTexts {
     String outage =
         f.outageMillis() == null
             ? "not measured, no replica on a third node was watching"
-            : f.outageMillis() + " ms";
+            : f.outageMillis() + " ms for new connections";
     return new Item(
         f.kind() == Kind.Switchover,
         f.kind() == Kind.Switchover ? EndpointReason.SWITCHOVER : EndpointReason.FAILOVER,
-        "virtual IP %s moved from %s to %s (%s); outage %s."
-            .formatted(f.address(), f.from(), f.to(), f.cause(), outage));
+        "virtual IP %s moved from %s to %s (%s); outage %s%s."
+            .formatted(
+                f.address(),
+                f.from(),
+                f.to(),
+                f.cause(),
+                outage,
+                WokenClients.clause(f.wokenClients())));
   }
 
   private static Item item(SwitchoverRequest answer) {

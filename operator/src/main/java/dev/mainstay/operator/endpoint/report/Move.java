@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes between which nodes the address moved
  * @param outageMillis null if no replica on a third node measured it
+ * @param wokenClients null if it is not known
  * @param what kind and cause, as far as they are known
  */
 public record Move(
@@ -23,6 +24,7 @@ public record Move(
     String address,
     String nodes,
     @Nullable Integer outageMillis,
+    @Nullable Integer wokenClients,
     String what,
     boolean planned) {
   public static final Comparator<Move> NEWEST_FIRST = Comparator.comparing(Move::at).reversed();
@@ -47,6 +49,7 @@ public record Move(
         entry.address(),
         routed ? entry.from() + " withdrew" : nodes(entry.from(), entry.to()),
         entry.outageMillis(),
+        entry.wokenClients(),
         "%s (%s)".formatted(entry.kind(), entry.cause()),
         entry.kind() == Kind.Switchover);
   }
@@ -58,8 +61,14 @@ public record Move(
         seen.address(),
         nodes(seen.from(), seen.to()),
         seen.independentOutageMillis(),
+        null,
         seen.to().equals(seen.from()) ? "Interruption" : "Move (cause not known)",
         false);
+  }
+
+  /** The end of a sentence about this move; may be empty. */
+  public String woken() {
+    return WokenClients.clause(wokenClients);
   }
 
   private static String nodes(@Nullable String from, String to) {

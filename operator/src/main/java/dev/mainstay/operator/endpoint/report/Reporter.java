@@ -107,8 +107,10 @@ public final class Reporter {
           ? new FailoverStatus(0L, null, null, seen.now().truncatedTo(ChronoUnit.MILLIS).toString())
           : null;
     }
-    return FailoverHistory.merge(
-        known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory));
+    FailoverStatus merged =
+        FailoverHistory.merge(
+            known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory));
+    return WokenClients.add(known, merged, seen.view().nodes(), seen.now());
   }
 
   private static List<Condition> conditions(@Nullable ControlPlaneEndpointStatus status) {

@@ -55,7 +55,8 @@ class EventTextsTest {
             "316ms",
             Kind.Failover,
             "NodeSilent",
-            List.of("cp-3"));
+            List.of("cp-3"),
+            17);
     ControlPlaneEndpointStatus moved = status(new FailoverStatus(1L, move, List.of(move), null));
 
     // When
@@ -66,7 +67,7 @@ class EventTextsTest {
     assertThat(first)
         .extracting(Item::text)
         .containsExactly(
-            "virtual IP 192.0.2.100 moved from cp-1 to cp-2 (NodeSilent); outage 316 ms.");
+            "virtual IP 192.0.2.100 moved from cp-1 to cp-2 (NodeSilent); outage 316 ms for new connections; 17 clients woken.");
     assertThat(again).isEmpty();
   }
 
