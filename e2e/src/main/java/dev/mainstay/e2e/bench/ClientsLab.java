@@ -23,6 +23,9 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofSeconds(1);
 
+  /** The clients keep a small machine busy, so a longer wait would not help. */
+  private static final Duration CALM_LIMIT = Duration.ofSeconds(6);
+
   /** In every third run of a fault, the faulty node has etcd's leader. */
   private static final int LEADER_DIES_EVERY = 3;
 
@@ -66,6 +69,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
       try (OutageProbe probe =
           OutageProbe.to(installation.address(), installation.port())
               .timeout(scenario.timeout())
+              .calmLimit(CALM_LIMIT)
               .start()) {
         clients.awaitSteady();
         struck = Instant.now();

@@ -27,7 +27,6 @@ public final class OutageProbe implements AutoCloseable {
   /** All attempts must succeed and start on time for this long before the recording starts. */
   private static final Duration CALM = Duration.ofSeconds(2);
 
-  private static final Duration CALM_LIMIT = Duration.ofSeconds(60);
   private static final long ON_TIME_NANOS = 20_000_000;
 
   private final TlsAttempt target;
@@ -60,6 +59,7 @@ public final class OutageProbe implements AutoCloseable {
     private final int port;
     private Duration pace = Duration.ofMillis(20);
     private Duration timeout = Duration.ofSeconds(1);
+    private Duration calmLimit = Duration.ofSeconds(60);
 
     // Anonymous users may request /version, and the server answers it with almost no CPU time. For
     // /livez it runs thirty checks. At 200 requests per second that would overload a small machine.
@@ -94,6 +94,12 @@ public final class OutageProbe implements AutoCloseable {
       return timeout(Duration.ofSeconds(5));
     }
 
+    /** Sets how long {@link #start} waits for a calm machine. The default is a minute. */
+    public Builder calmLimit(Duration time) {
+      this.calmLimit = time;
+      return this;
+    }
+
     /** Sets the requested path. The status of a good answer is 200. */
     public Builder path(String value) {
       this.path = value;
@@ -103,7 +109,7 @@ public final class OutageProbe implements AutoCloseable {
     /**
      * Starts the probe. First it makes one attempt after the other until 100 in a row succeed. Then
      * it makes attempts at the fixed pace, and records them as soon as they have succeeded and
-     * started on time for two seconds. After a minute it records in any case, and {@link
+     * started on time for two seconds. After {@link #calmLimit} it records in any case, and {@link
      * OutageReport#maxLatenessMillis} shows how late the attempts were.
      *
      * @throws LabException if there are no 100 good attempts in a row within a minute
@@ -129,7 +135,7 @@ public final class OutageProbe implements AutoCloseable {
       }
       var probe = new OutageProbe(attempt, pace, timeout);
       probe.pacer.start();
-      probe.awaitCalm();
+      probe.awaitCalm(calmLimit);
       return probe;
     }
   }
@@ -148,8 +154,8 @@ public final class OutageProbe implements AutoCloseable {
     }
   }
 
-  private void awaitCalm() {
-    long end = System.nanoTime() + CALM_LIMIT.toNanos();
+  private void awaitCalm(Duration limit) {
+    long end = System.nanoTime() + limit.toNanos();
     while (calmAttempts.get() < CALM.dividedBy(pace) && System.nanoTime() < end) {
       Waiting.sleep(pace);
     }

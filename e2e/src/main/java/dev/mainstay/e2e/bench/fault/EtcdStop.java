@@ -21,8 +21,16 @@ public record EtcdStop(KubeadmCluster cluster) implements Fault {
     return Duration.ZERO;
   }
 
+  /** Also restarts the API server, which would wait up to a minute before it tries etcd again. */
   @Override
   public void repair(LabNode node) {
-    cluster.exec(node, "mv", AWAY, MANIFEST).orThrow("starting etcd on " + node.name());
+    String script =
+        """
+        mv %s %s
+        until pgrep -x etcd; do sleep 0.3; done
+        pgrep -x kube-apiserver | xargs -r kill -s KILL
+        """
+            .formatted(AWAY, MANIFEST);
+    cluster.exec(node, "sh", "-ec", script).orThrow("starting etcd on " + node.name());
   }
 }
