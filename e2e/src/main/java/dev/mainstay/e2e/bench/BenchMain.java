@@ -114,7 +114,10 @@ public final class BenchMain {
 
   private Current current(MeasuredSystem system) {
     return current.computeIfAbsent(
-        system, s -> new Current(s.configuration(), Testbed.of(machine, s)));
+        system,
+        s ->
+            new Current(
+                clients ? s.configurationForPods() : s.configuration(), Testbed.of(machine, s)));
   }
 
   private KubeadmCluster start(List<MeasuredSystem> systems) {

@@ -32,7 +32,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   /** Installs the system in a new cluster, and lets the worker use its address. */
   static ClientsLab install(MeasuredSystem system, KubeadmCluster cluster) {
     Installation installation = system.in(cluster);
-    installation.install();
+    installation.installForPods();
     var lab = new ClientsLab(cluster, system, installation);
     NodeComponents.useVirtualIp(cluster, lab.worker(), installation.address(), installation.port());
     return lab;

@@ -13,6 +13,14 @@ public interface Installation {
   /** Installs the system and returns when all of its parts work. */
   void install();
 
+  /**
+   * Like {@link #install}, and also leads the Service {@code kubernetes} to the address if the
+   * system can do that. {@link #remove} does not undo it.
+   */
+  default void installForPods() {
+    install();
+  }
+
   /** Removes the system completely, so that the next one has the whole machine. */
   void remove();
 

@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.system;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
@@ -12,6 +13,7 @@ import dev.mainstay.e2e.bench.fault.ProcessKill;
 import dev.mainstay.e2e.bench.fault.RollOut;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.fault.Switchover;
+import dev.mainstay.e2e.lab.EndpointReconciler;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -59,10 +61,14 @@ public final class MainstayInstallation implements Installation {
 
   @Override
   public void install() {
+    install(List.of());
+  }
+
+  private void install(List<String> values) {
     if (settings.contains("KubeVip")) {
       KubeVip.nameForChart(cluster);
     }
-    installed = Mainstay.install(cluster);
+    installed = Mainstay.install(cluster, values.toArray(String[]::new));
     cluster.apply(
         """
         apiVersion: mainstay.dev/v1alpha1
@@ -75,6 +81,21 @@ public final class MainstayInstallation implements Installation {
         """
             .formatted(address, settings));
     cluster.apply(mainstay().etcdSample());
+    awaitWhole(LIMIT);
+  }
+
+  /** Follows {@code docs/kubernetes-service.md}. */
+  @Override
+  public void installForPods() {
+    install(List.of("kubernetesService.enabled=true"));
+    mainstay().change("{\"kubernetesService\":\"VirtualIP\"}");
+    EndpointReconciler.set(cluster, "none");
+    var _ =
+        mainstay()
+            .awaitEndpoint(
+                "the Service kubernetes leads to the virtual IP",
+                LIMIT,
+                e -> Conditions.status(e, "ServiceUsesEndpoint").equals("True"));
     awaitWhole(LIMIT);
   }
 

@@ -84,6 +84,14 @@ public enum MeasuredSystem {
     };
   }
 
+  /** Describes the configuration after {@link Installation#installForPods}. */
+  public String configurationForPods() {
+    return competitor()
+        ? configuration()
+        : "spec.kubernetesService VirtualIP with `--endpoint-reconciler-type=none`, "
+            + configuration();
+  }
+
   /** Whether the scenario applies. For example, kube-vip has no HAProxy that could be killed. */
   public boolean supports(Scenario scenario) {
     return switch (scenario) {
