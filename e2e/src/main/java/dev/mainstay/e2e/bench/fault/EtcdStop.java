@@ -21,16 +21,12 @@ public record EtcdStop(KubeadmCluster cluster) implements Fault {
     return Duration.ZERO;
   }
 
-  /** Also restarts the API server, which would wait up to a minute before it tries etcd again. */
+  /** Restarts the whole node. Starting only the member takes a minute longer until all is ready. */
   @Override
   public void repair(LabNode node) {
-    String script =
-        """
-        mv %s %s
-        until pgrep -x etcd; do sleep 0.3; done
-        pgrep -x kube-apiserver | xargs -r kill -s KILL
-        """
-            .formatted(AWAY, MANIFEST);
-    cluster.exec(node, "sh", "-ec", script).orThrow("starting etcd on " + node.name());
+    cluster.exec(node, "mv", AWAY, MANIFEST).orThrow("restoring etcd's manifest on " + node.name());
+    var restart = new NodeKill(cluster);
+    restart.strike(node);
+    restart.repair(node);
   }
 }
