@@ -1,6 +1,7 @@
 package dev.mainstay.operator.kube;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -41,6 +42,8 @@ public final class KubeJson extends KubernetesSerialization {
   private KubeJson(ObjectMapper mapper) {
     super(mapper, false);
     this.mapper = mapper;
+    // The CRDs may be newer than this operator, and one such object would fail the whole list.
+    mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     mapper.addMixIn(ObjectMeta.class, WithoutManagedFields.class);
     registerKubernetesResource(Status.class); // the client looks for it when a watch fails
     registerKubernetesResource(Lease.class); // changes every two seconds

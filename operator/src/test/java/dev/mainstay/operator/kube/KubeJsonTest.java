@@ -2,6 +2,7 @@ package dev.mainstay.operator.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,16 @@ class KubeJsonTest {
     // Then
     assertThat(pod.getMetadata().getResourceVersion()).isEqualTo("7");
     assertThat(pod.getSpec()).isNull();
+  }
+
+  @Test
+  void fieldOfALaterReleaseIsIgnored() {
+    // When
+    ControlPlaneEndpointStatus status =
+        json.unmarshal("{\"holder\": \"cp-1\", \"later\": 1}", ControlPlaneEndpointStatus.class);
+
+    // Then
+    assertThat(status.holder()).isEqualTo("cp-1");
   }
 
   /** Takes the same two steps as the client. */
