@@ -105,6 +105,20 @@ class ServiceLoopTest {
   }
 
   @Test
+  void failedReadDoesNotCallTheServiceBroken() {
+    // Given
+    startServing("Orphan");
+
+    // When
+    loop.refuse(Integer.MAX_VALUE, "GET", "endpoints", 422);
+    change("\"paused\": true");
+
+    // Then
+    loop.awaitCondition(ENDPOINTS, CONDITION, "Unknown NotObserved");
+    assertThat(destination(slice())).isEqualTo(VIRTUAL_IP);
+  }
+
+  @Test
   void switchingOffHandsBackAndCorrectsThePortThatAnApiServerKeeps() {
     // Given
     startServing("Orphan");

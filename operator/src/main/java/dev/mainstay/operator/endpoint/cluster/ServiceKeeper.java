@@ -69,12 +69,13 @@ public final class ServiceKeeper {
       return step(wish, seen.spec().paused(), before);
     } catch (KubernetesClientException e) {
       // A failover must be reported also while etcd elects a leader and requests fail.
-      if (has(before, EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP)
+      boolean nothingToDo =
+          has(before, EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP)
+              || has(before, EndpointReason.NOT_OBSERVED);
+      if (nothingToDo
+          && !removing
           && before.orElseThrow().observedGeneration() == seen.generation()) {
-        return new ServiceOutcome(
-            Line.unknown(
-                "The slices of Service default/kubernetes were not read: " + e.getMessage()),
-            false);
+        return new ServiceOutcome(notRead(e), false);
       }
       throw e;
     }
@@ -105,10 +106,14 @@ public final class ServiceKeeper {
             labelledSince.map(this::since).orElse(Duration.ZERO),
             markedAt.map(this::since),
             overwritten);
+    Destination endpoints;
     try {
       // To forget the port needs no special rights, so they may have been taken away already.
-      Destination endpoints =
-          wish.wanted() || is.main().owner() != null ? store.endpoints() : Destination.NONE;
+      endpoints = wish.wanted() || is.main().owner() != null ? store.endpoints() : Destination.NONE;
+    } catch (KubernetesClientException e) {
+      return isForbidden(e) ? ServiceTexts.forbidden(wish.name()) : notRead(e);
+    }
+    try {
       ServiceRules.Decision decision = ServiceRules.next(wish, is, endpoints, history);
       if (paused && !decision.writes().isEmpty()) {
         return ServiceTexts.paused();
@@ -121,10 +126,19 @@ public final class ServiceKeeper {
       }
       return decision.line();
     } catch (KubernetesClientException e) {
-      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+      return isForbidden(e)
           ? ServiceTexts.forbidden(wish.name())
           : ServiceTexts.failed(wish.name(), String.valueOf(e.getMessage()));
     }
+  }
+
+  private static boolean isForbidden(KubernetesClientException e) {
+    return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
+  }
+
+  private static Line notRead(KubernetesClientException e) {
+    return Line.unknown(
+        "The addresses of Service default/kubernetes were not read: " + e.getMessage());
   }
 
   private Duration since(long time) {
