@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -18,23 +19,29 @@ import java.util.stream.Collectors;
  */
 public final class BackendWatch {
   /** A dead node is noticed within this time, and known for certain 1.3 s later. */
-  private static final int INTERVAL_MILLIS = 500;
+  public static final int INTERVAL_MILLIS = 500;
+
+  private static final int FIRST_PROBES_MILLIS = 400;
+  private static final int POLL_MILLIS = 5;
 
   private final Machine machine;
   private final HeldAddresses held;
-  private final Handshakes.Factory network;
+  private final Network network;
   private final LoadBalancers loadBalancers;
   private final Executor threads;
   private final Map<Backend, Watched> watched = new HashMap<>();
   private volatile BackendStates states = BackendStates.NONE;
   private Set<String> configurations = Set.of();
-  private Set<String> addresses = Set.of();
+  private volatile Set<String> addresses = Set.of();
+
+  /** Servers that were probed because this node got an address, and have no result yet. */
+  private final Set<Backend> suspects = ConcurrentHashMap.newKeySet();
 
   /** {@code threads}: a server that is slow to answer must not delay the probes of the others. */
   public BackendWatch(
       Machine machine,
       HeldAddresses held,
-      Handshakes.Factory network,
+      Network network,
       LoadBalancers loadBalancers,
       Executor threads) {
     this.machine = machine;
@@ -56,19 +63,27 @@ public final class BackendWatch {
     states = BackendStates.of(all, reports.values());
   }
 
-  /** Starts the probes. Returns the milliseconds until it should run again. For one thread. */
-  public long step() {
-    Set<String> before = addresses;
-    addresses = held.get();
-    if (addresses.isEmpty()) {
-      watched.clear();
-      return Long.MAX_VALUE;
-    }
-    List<Backend> all = states.all();
+  /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
+  public boolean step() {
+    Set<String> now = held.get();
+    List<Backend> all = now.isEmpty() ? List.of() : states.all();
     watched.keySet().retainAll(all);
-    boolean gained = !before.containsAll(addresses);
+    boolean gained = !addresses.containsAll(now);
     all.forEach(backend -> watched.computeIfAbsent(backend, Watched::new).probe(gained));
-    return INTERVAL_MILLIS;
+    addresses = now;
+    return !now.isEmpty();
+  }
+
+  /**
+   * Waits briefly until the server of a dead former holder is marked down. It has the fewest
+   * connections, so a client that reconnects earlier is sent there, and loses half a second.
+   */
+  public void awaitFirstProbes() {
+    long end = machine.time().millis() + FIRST_PROBES_MILLIS;
+    while ((!addresses.containsAll(held.get()) || !suspects.isEmpty())
+        && machine.time().millis() < end) {
+      machine.time().sleep(POLL_MILLIS);
+    }
   }
 
   private interface Probe {
@@ -81,23 +96,46 @@ public final class BackendWatch {
     private final FailingServerWatch server;
     private final AtomicBoolean probing = new AtomicBoolean();
     private final AtomicBoolean checking = new AtomicBoolean();
+    private final boolean remote;
     private boolean wasDown;
     private volatile String problem = "";
 
     Watched(Backend backend) {
       this.backend = backend;
+      remote = !backend.name().equals(machine.files().active().node());
       node = new DeadNodeWatch(machine, backend, network, loadBalancers, () -> states);
       server = new FailingServerWatch(machine, backend, network, loadBalancers, () -> states);
     }
 
+    /** {@code suspected}: whether this node has just got an address, perhaps from a dead one. */
     void probe(boolean suspected) {
-      if (!backend.name().equals(machine.files().active().node())) {
-        var _ = start(probing, () -> node.probe(suspected));
+      if (remote && !probing.get() && (suspected || !answers())) {
+        if (suspected) {
+          suspects.add(backend);
+        }
+        var _ = start(probing, this::investigate);
       }
       // One more check after the server is up again, which makes the watch forget its failure.
       boolean down = !states.isUp(backend);
       if ((down || wasDown) && start(checking, server::check)) {
         wasDown = down;
+      }
+    }
+
+    private void investigate() throws IOException {
+      try {
+        node.investigate(() -> suspects.remove(backend));
+      } finally {
+        suspects.remove(backend);
+      }
+    }
+
+    /** On the caller's thread, because waking another one would cost more than the probe. */
+    private boolean answers() {
+      try {
+        return node.answers();
+      } catch (IOException e) {
+        return false; // the investigation says why
       }
     }
 

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Ends the connections to one API server when its node is dead. The health checks would need many
- * seconds, because they must not mistake a busy API server for a dead one. For one thread.
+ * seconds, because they must not mistake a busy API server for a dead one. For one thread at a
+ * time.
  */
 final class DeadNodeWatch {
   /** Time for one handshake before the next one starts. It is not given up. */
@@ -18,7 +19,7 @@ final class DeadNodeWatch {
 
   private final Machine machine;
   private final Backend backend;
-  private final Handshakes.Factory network;
+  private final Network network;
   private final LoadBalancers loadBalancers;
   private final Supplier<BackendStates> states;
   private boolean ended;
@@ -26,7 +27,7 @@ final class DeadNodeWatch {
   DeadNodeWatch(
       Machine machine,
       Backend backend,
-      Handshakes.Factory network,
+      Network network,
       LoadBalancers loadBalancers,
       Supplier<BackendStates> states) {
     this.machine = machine;
@@ -37,34 +38,39 @@ final class DeadNodeWatch {
   }
 
   /**
-   * Probes the node once, and goes on while it is silent.
-   *
-   * @param suspected whether this node has just got an address, perhaps because that one died
+   * Whether the node answers at once. An API server logs each connection without TLS, so this uses
+   * the load balancers' port.
    */
-  void probe(boolean suspected) throws IOException {
-    // An API server logs each connection without TLS, so the load balancers' port is tried first.
+  boolean answers() throws IOException {
     var answerPort =
         new InetSocketAddress(backend.address().getAddress(), machine.slot().answerPort());
-    try (Handshakes handshakes = network.open()) {
-      handshakes.start(answerPort);
-      if (!suspected && isAnswered(handshakes)) {
-        ended = false;
-        return;
-      }
-      // The verdict rests on the port that the connections use, whatever a firewall does to others.
+    boolean answers = network.handshake(answerPort, STEP_MILLIS) != Handshakes.Result.SILENT;
+    ended &= !answers;
+    return answers;
+  }
+
+  /**
+   * Probes for as long as the node is silent. The verdict rests on the port that the connections
+   * use, whatever a firewall does to others.
+   *
+   * @param markedDown called when the server gets no new connections any more
+   */
+  void investigate(Runnable markedDown) throws IOException {
+    try (Handshakes handshakes = network.handshakes()) {
       handshakes.start(backend.address());
       if (isAnswered(handshakes)) {
         ended = false;
       } else if (!ended && isAnotherUp()) {
-        confirm(handshakes);
+        confirm(handshakes, markedDown);
       }
     }
   }
 
-  private void confirm(Handshakes handshakes) throws IOException {
+  private void confirm(Handshakes handshakes, Runnable markedDown) throws IOException {
     // This costs no connection. Those that are being opened go to another server in the meantime.
     boolean wasUp = states.get().isUp(backend);
     loadBalancers.markDown(backend);
+    markedDown.run();
     for (int i = 1; i < HANDSHAKES; i++) {
       handshakes.start(backend.address());
       if (isAnswered(handshakes)) {

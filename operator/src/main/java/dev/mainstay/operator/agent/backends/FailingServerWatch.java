@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -17,11 +18,12 @@ final class FailingServerWatch {
   static final int FAILING_MILLIS = 5000;
 
   private static final int HANDSHAKE_MILLIS = 200;
+  private static final Duration SHORT_CHECK = Duration.ofMillis(400);
   private static final long NEVER = -1;
 
   private final Machine machine;
   private final Backend backend;
-  private final Handshakes.Factory network;
+  private final Network network;
   private final LoadBalancers loadBalancers;
   private final Supplier<BackendStates> states;
 
@@ -33,7 +35,7 @@ final class FailingServerWatch {
   FailingServerWatch(
       Machine machine,
       Backend backend,
-      Handshakes.Factory network,
+      Network network,
       LoadBalancers loadBalancers,
       Supplier<BackendStates> states) {
     this.machine = machine;
@@ -58,7 +60,9 @@ final class FailingServerWatch {
       return;
     }
     long begun = machine.time().millis();
-    if (Readiness.of(loadBalancers.check(backend), isRefused()) != Readiness.FAILING) {
+    // The first check tells a slow server from a failing one. The others must not delay the end.
+    Duration timeout = since == NEVER ? LoadBalancers.LONGEST_CHECK : SHORT_CHECK;
+    if (Readiness.of(loadBalancers.check(backend, timeout), isRefused()) != Readiness.FAILING) {
       reset();
       return;
     }
@@ -82,13 +86,11 @@ final class FailingServerWatch {
   }
 
   private boolean isReady(Backend other) {
-    return Readiness.of(loadBalancers.check(other), false) == Readiness.READY;
+    return Readiness.of(loadBalancers.check(other, LoadBalancers.LONGEST_CHECK), false)
+        == Readiness.READY;
   }
 
   private boolean isRefused() throws IOException {
-    try (Handshakes handshakes = network.open()) {
-      handshakes.start(backend.address());
-      return handshakes.await(HANDSHAKE_MILLIS) == Handshakes.Result.REFUSED;
-    }
+    return network.handshake(backend.address(), HANDSHAKE_MILLIS) == Handshakes.Result.REFUSED;
   }
 }

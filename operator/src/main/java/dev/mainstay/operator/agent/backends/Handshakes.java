@@ -15,11 +15,6 @@ public interface Handshakes extends AutoCloseable {
     ACCEPTED
   }
 
-  /** Opens a group of handshakes. */
-  interface Factory {
-    Handshakes open() throws IOException;
-  }
-
   /** Starts one more. Throws if this node cannot, which says nothing about the other one. */
   void start(InetSocketAddress to) throws IOException;
 

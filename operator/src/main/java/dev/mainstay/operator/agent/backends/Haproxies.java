@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.backends;
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -15,8 +16,7 @@ import java.util.List;
 public final class Haproxies implements LoadBalancers {
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
   private static final Duration TIMEOUT = Duration.ofMillis(300);
-  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(1);
-  private static final int LONGEST_ANSWER = 1024;
+  private static final int LONGEST_ANSWER = 16 << 10;
 
   /** HAProxy takes commands only from a privileged port. NFS clients use those from 665 on. */
   private static final int FIRST_SOURCE_PORT = 600;
@@ -41,15 +41,23 @@ public final class Haproxies implements LoadBalancers {
   }
 
   @Override
-  public String check(Backend backend) {
-    // The first one may be stopping, or may not know the server yet.
-    return ports.stream()
-        .filter(port -> knows(port, backend))
-        .findFirst()
-        .map(
-            port ->
-                machine.node().ask("127.0.0.1", port, "/check/" + backend.name(), CHECK_TIMEOUT))
-        .orElse("");
+  public String check(Backend backend, Duration timeout) {
+    for (int port : knowing(backend)) {
+      try (var socket = new Socket(Proxy.NO_PROXY)) {
+        return exchange(
+            socket, port, "GET /check/" + backend.name() + " HTTP/1.0\r\n\r\n", timeout);
+      } catch (ConnectException e) {
+        // It has just stopped, and the other one can make the check.
+      } catch (IOException e) {
+        return "";
+      }
+    }
+    return "";
+  }
+
+  /** During a roll-out, one of them may be away, or have another address under the same name. */
+  private List<Integer> knowing(Backend backend) {
+    return ports.stream().filter(port -> knows(port, backend)).toList();
   }
 
   private boolean knows(int port, Backend backend) {
@@ -75,7 +83,7 @@ public final class Haproxies implements LoadBalancers {
 
   private void command(String action, String proxy, Backend backend) {
     String form = "b=%s&s=%s&action=%s".formatted(proxy, backend.name(), action);
-    for (int port : ports) {
+    for (int port : knowing(backend)) {
       try {
         if (!post(port, form).contains(";st=DONE")) {
           throw new IOException("it does not know the command or the server");
@@ -91,21 +99,25 @@ public final class Haproxies implements LoadBalancers {
   private static String post(int port, String form) throws IOException {
     String request =
         "POST /admin HTTP/1.0\r\nContent-Length: %d\r\n\r\n%s".formatted(form.length(), form);
-    int millis = Math.toIntExact(TIMEOUT.toMillis());
     for (int source = FIRST_SOURCE_PORT; ; source++) {
       try (var socket = new Socket(Proxy.NO_PROXY)) {
         socket.setSoLinger(true, 0); // TIME_WAIT would use the few ports up
-        socket.setSoTimeout(millis);
         socket.bind(new InetSocketAddress(LOOPBACK, source));
-        socket.connect(new InetSocketAddress(LOOPBACK, port), millis);
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        return new String(
-            socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);
+        return exchange(socket, port, request, TIMEOUT);
       } catch (BindException e) {
         if (source == LAST_SOURCE_PORT) {
           throw e;
         }
       }
     }
+  }
+
+  private static String exchange(Socket socket, int port, String request, Duration timeout)
+      throws IOException {
+    socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+    socket.connect(new InetSocketAddress(LOOPBACK, port), Math.toIntExact(TIMEOUT.toMillis()));
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    return new String(
+        socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);
   }
 }

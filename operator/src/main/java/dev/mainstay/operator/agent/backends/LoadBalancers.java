@@ -1,14 +1,18 @@
 package dev.mainstay.operator.agent.backends;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Both load balancers of this node. Tests have a fake. */
 public interface LoadBalancers {
+  /** HAProxy ends a check sooner, after spec.healthCheck.timeoutMillis. */
+  Duration LONGEST_CHECK = Duration.ofSeconds(40);
+
   /** The API servers in their configuration; empty if neither says so. */
   List<Backend> backends();
 
   /** Makes a health check now. Returns the HTTP answer with its head; empty text without one. */
-  String check(Backend backend);
+  String check(Backend backend, Duration timeout);
 
   /** New connections go to other servers, until the server passes its health checks. */
   void markDown(Backend backend);

@@ -10,11 +10,11 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /** Handshakes over real sockets. For one thread. */
-public final class TcpHandshakes implements Handshakes {
+final class TcpHandshakes implements Handshakes {
   private final Selector selector = Selector.open();
   private Result result = Result.SILENT;
 
-  public TcpHandshakes() throws IOException {}
+  TcpHandshakes() throws IOException {}
 
   @Override
   public void start(InetSocketAddress to) throws IOException {

@@ -10,15 +10,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** The TCP of the node on which this process runs. */
 public final class LinuxTcp implements Tcp {
   @Override
-  public void established(Predicate<Connection> more) throws IOException {
+  public void established(IntPredicate ports, Predicate<Connection> more) throws IOException {
     // An API server has one socket for both families, so its IPv4 clients are in the second table.
-    if (SocketDiag.established(AF_INET, more)) {
-      var _ = SocketDiag.established(AF_INET6, more);
+    if (SocketDiag.established(AF_INET, ports, more)) {
+      var _ = SocketDiag.established(AF_INET6, ports, more);
     }
   }
 

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -35,7 +36,8 @@ final class SocketDiag {
   private SocketDiag() {}
 
   /** Returns false if {@code more} did. */
-  static boolean established(int family, Predicate<Tcp.Connection> more) throws IOException {
+  static boolean established(int family, IntPredicate ports, Predicate<Tcp.Connection> more)
+      throws IOException {
     try (var socket = new NativeSocket(NativeSocket.AF_NETLINK, NETLINK_SOCK_DIAG)) {
       socket.send(
           request(family), struct(SOCKADDR).putShort((short) NativeSocket.AF_NETLINK).array());
@@ -51,7 +53,8 @@ final class SocketDiag {
             }
             return true;
           }
-          if (!more.test(connection(part, at + HEADER, family))) {
+          if (ports.test(port(part, at + HEADER + LOCAL_PORT))
+              && !more.test(connection(part, at + HEADER, family))) {
             return false;
           }
         }
@@ -89,8 +92,10 @@ final class SocketDiag {
       throws IOException {
     byte[] bytes = new byte[family == NativeSocket.AF_INET ? 4 : 16];
     part.get(address, bytes);
-    return new InetSocketAddress(
-        InetAddress.getByAddress(bytes),
-        (Byte.toUnsignedInt(part.get(port)) << 8) | Byte.toUnsignedInt(part.get(port + 1)));
+    return new InetSocketAddress(InetAddress.getByAddress(bytes), port(part, port));
+  }
+
+  private static int port(ByteBuffer part, int at) {
+    return (Byte.toUnsignedInt(part.get(at)) << 8) | Byte.toUnsignedInt(part.get(at + 1));
   }
 }

@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.kernel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** The node's TCP, below what the JDK offers. Tests have a fake. */
@@ -10,8 +11,10 @@ public interface Tcp {
   /** One end of a connection is on this node. IPv4 on a socket for both families is IPv4 here. */
   record Connection(InetSocketAddress local, InetSocketAddress remote) {}
 
-  /** Shows the established connections of all programs to {@code more}, until it returns false. */
-  void established(Predicate<Connection> more) throws IOException;
+  /**
+   * Shows the established connections on these local ports to {@code more}, until it returns false.
+   */
+  void established(IntPredicate ports, Predicate<Connection> more) throws IOException;
 
   /** Opens a raw socket. Throws if the node does not have the address. Needs NET_RAW. */
   Sender sender(InetAddress source) throws IOException;

@@ -3,19 +3,22 @@ package dev.mainstay.operator.agent.runtime;
 import dev.mainstay.operator.agent.Agent;
 import dev.mainstay.operator.agent.backends.BackendWatch;
 import dev.mainstay.operator.agent.backends.Haproxies;
-import dev.mainstay.operator.agent.backends.TcpHandshakes;
+import dev.mainstay.operator.agent.backends.LocalNetwork;
 import dev.mainstay.operator.agent.kernel.LinuxTcp;
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.rules.WakeUpConfig;
 import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
+import dev.mainstay.operator.endpoint.observe.Beat;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -25,6 +28,8 @@ import java.util.concurrent.Executors;
  * the agent's rounds must not wait for other nodes.
  */
 final class DeadConnections {
+  private static final int SHORTEST_PAUSE_MILLIS = 5;
+
   private final Machine machine;
   private final Tcp tcp = new LinuxTcp();
   private final Executor threads =
@@ -34,19 +39,25 @@ final class DeadConnections {
   private final OwnClients own;
   private final WakeUp wakeUp;
   private final BackendWatch backends;
+  private WakeUpConfig config = WakeUpConfig.NONE;
 
   DeadConnections(Machine machine, HeldAddresses held) {
     this.machine = machine;
     own = new OwnClients(machine, tcp, held);
     PeerPages peers = PeerPages.overHttp(machine.slot().statusPort(), machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
-    backends = new BackendWatch(machine, held, TcpHandshakes::new, new Haproxies(machine), threads);
+    backends = new BackendWatch(machine, held, new LocalNetwork(), new Haproxies(machine), threads);
     held.onChange(backendWork::tell);
   }
 
   /** Called after each round. Returns its report with the numbers of woken clients. */
   NodeReport after(Agent.Findings round) {
     backends.update(round.report().loadBalancers());
+    WakeUpConfig active = machine.files().active().wakeUp();
+    if (!active.equals(config)) {
+      config = active;
+      wakeUpWork.tell();
+    }
     wakeUp.fetch(round.digests(), threads);
     return round.report().withWoken(wakeUp.woken());
   }
@@ -59,7 +70,10 @@ final class DeadConnections {
   void wakeClients() {
     rehearse();
     while (true) {
-      var _ = wakeUpWork.await(wakeUp.step());
+      boolean isDue = !wakeUpWork.await(wakeUp.step());
+      if (isDue) {
+        backends.awaitFirstProbes();
+      }
     }
   }
 
@@ -71,7 +85,7 @@ final class DeadConnections {
     InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
     int port = machine.slot().statusPort();
     try {
-      tcp.established(connection -> false);
+      tcp.established(any -> true, connection -> false);
       try (Tcp.Sender sender = tcp.sender(loopback)) {
         sender.send(TcpSegment.ACK, port, new InetSocketAddress(loopback, port));
       }
@@ -83,7 +97,14 @@ final class DeadConnections {
   /** Never returns. */
   void watchBackends() {
     while (true) {
-      var _ = backendWork.await(backends.step());
+      boolean watching = backends.step();
+      // Work that begins together with the agent's round costs less CPU time.
+      long untilBeat = Beat.AGENT.after(Instant.now()).toMillis();
+      long pause =
+          untilBeat > BackendWatch.INTERVAL_MILLIS + SHORTEST_PAUSE_MILLIS
+              ? untilBeat - BackendWatch.INTERVAL_MILLIS
+              : untilBeat;
+      var _ = backendWork.await(watching ? pause : Long.MAX_VALUE);
     }
   }
 

@@ -19,6 +19,11 @@ public final class OwnClients {
   /** All other nodes ask at the same moment of each second, and share one look at the kernel. */
   private static final int REUSE_MILLIS = 500;
 
+  /** When all clients have reconnected after a move, every second answer repeats the last one. */
+  private static final int IDLE_REUSE_MILLIS = 1500;
+
+  private static final int RECONNECT_MILLIS = 15_000;
+
   /** The new holder asks every second. After a split, it may need some seconds to get through. */
   private static final int REMEMBER_MILLIS = 15_000;
 
@@ -29,18 +34,18 @@ public final class OwnClients {
   private final Tcp tcp;
   private final HeldAddresses held;
   private Map<String, Clients> clients = Map.of();
-  private long readAt = -REUSE_MILLIS;
+  private long readAt = -IDLE_REUSE_MILLIS;
   private String problem = "";
   private boolean overLimit;
 
-  /** Whether the kernel may have connections although the last look found none. */
-  private volatile boolean changed = true;
+  /** When this node last got or lost an address. */
+  private volatile long changedAt;
 
   public OwnClients(Machine machine, Tcp tcp, HeldAddresses held) {
     this.machine = machine;
     this.tcp = tcp;
     this.held = held;
-    held.onChange(() -> changed = true);
+    held.onChange(() -> changedAt = machine.time().millis());
   }
 
   /** The lists of the virtual IPs that the asking node may hold; empty if it may hold none. */
@@ -54,8 +59,10 @@ public final class OwnClients {
     if (shared.isEmpty()) {
       return Optional.empty();
     }
-    boolean mayHaveClients = changed || !held.get().isEmpty() || !clients.isEmpty();
-    if (mayHaveClients && machine.time().millis() - readAt >= REUSE_MILLIS) {
+    long now = machine.time().millis();
+    boolean mayHaveClients = readAt <= changedAt || !held.get().isEmpty() || !clients.isEmpty();
+    int reuse = now - changedAt < RECONNECT_MILLIS ? REUSE_MILLIS : IDLE_REUSE_MILLIS;
+    if (mayHaveClients && now - readAt >= reuse) {
       read(config);
     }
     return Optional.of(ClientList.format(shared.stream().map(this::list).toList()));
@@ -92,11 +99,14 @@ public final class OwnClients {
   }
 
   private void read(WakeUpConfig config) {
-    changed = false;
-    var found = new Collector(config, machine.slot().redirectTarget());
+    readAt = machine.time().millis();
+    var found = new Collector(config);
+    int redirected = machine.slot().redirectTarget();
     String before = problem;
     try {
-      tcp.established(found::add);
+      tcp.established(
+          port -> port == config.port() || port == config.apiPort() || port == redirected,
+          found::add);
       overLimit = found.count > ClientList.LIMIT;
       problem =
           overLimit
@@ -112,19 +122,14 @@ public final class OwnClients {
       machine.log().accept(problem);
     }
     clients = found.byAddress();
-    readAt = machine.time().millis();
   }
 
-  /** Picks the API's clients from all connections of the node. */
+  /** Sorts connections by virtual IP. */
   private static final class Collector {
     private final Map<InetAddress, LongStream.Builder> entries = new HashMap<>();
-    private final WakeUpConfig config;
-    private final int redirectTarget;
     private int count;
 
-    Collector(WakeUpConfig config, int redirectTarget) {
-      this.config = config;
-      this.redirectTarget = redirectTarget;
+    Collector(WakeUpConfig config) {
       for (Vrrp instance : config.instances()) {
         if (InetAddress.ofLiteral(instance.address()) instanceof Inet4Address address) {
           entries.put(address, LongStream.builder());
@@ -134,10 +139,6 @@ public final class OwnClients {
 
     /** Returns false at the first client above the limit. */
     boolean add(Tcp.Connection connection) {
-      int port = connection.local().getPort();
-      if (port != config.port() && port != config.apiPort() && port != redirectTarget) {
-        return true;
-      }
       InetAddress address = connection.local().getAddress();
       LongStream.Builder list = entries.get(address);
       // A client on this node has the virtual IP as its own address, so no packet can reach it.
@@ -147,7 +148,7 @@ public final class OwnClients {
       if (++count > ClientList.LIMIT) {
         return false;
       }
-      list.add(Clients.entry(connection.remote(), port));
+      list.add(Clients.entry(connection.remote(), connection.local().getPort()));
       return true;
     }
 

@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.agent.rules.VrrpState;
 import dev.mainstay.operator.agent.rules.WakeUpConfig;
 import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
 import java.io.IOException;
@@ -126,9 +127,22 @@ public final class WakeUp {
       own.remember(address);
       stale.closeServers(address, config);
     }
-    plan.next(machine.time().millis()).ifPresent(this::send);
+    plan.next(machine.time().millis())
+        .filter(burst -> isMeantToHold(burst.address()))
+        .ifPresent(this::send);
     var due = plan.due();
     return due.isEmpty() ? Long.MAX_VALUE : due.getAsLong() - machine.time().millis();
+  }
+
+  /**
+   * Somebody may have added the address to a backup by hand. Packets from there would draw the
+   * clients away from the holder. The agent itself lends an address on lo.
+   */
+  private boolean isMeantToHold(String address) {
+    VrrpState state = machine.files().states().get(address);
+    return !machine.files().active().isKeepalived()
+        || (state != null && state.holds())
+        || machine.node().links().stream().anyMatch(link -> link.loopback() && link.has(address));
   }
 
   /**
@@ -154,9 +168,7 @@ public final class WakeUp {
     Clients sent = Clients.of(accepted.build());
     segments.addAndGet(sent.size());
     errors.addAndGet(clients.size() - sent.size());
-    if (burst.first()) {
-      plan.sent(burst.address(), sent, machine.time().millis());
-    }
+    plan.sent(burst.address(), sent, machine.time().millis());
     failure.ifPresent(e -> complain(burst.address(), e));
   }
 

@@ -17,18 +17,17 @@ final class WakeUpSchedule {
   private static final int BURST = 100;
 
   /**
-   * Time before each round. The first waits until the clients have the new ARP entry, and until the
-   * load balancers know whether the former holder's API server is gone. Linux answers one segment
-   * on a connection in 500 ms (tcp_invalid_ratelimit). The third round follows keepalived's second
-   * announcement.
+   * Time before each round. The first waits until the clients have the new ARP entry. Linux answers
+   * one segment on a connection in 500 ms (tcp_invalid_ratelimit). The third round follows
+   * keepalived's second announcement.
    */
   private static final List<Integer> PAUSE_MILLIS = List.of(100, 600, 600, 1800);
 
   /** An address that moves all the time must not fill the heap. The oldest list is dropped. */
   private static final int MOST_BATCHES = 16;
 
-  /** Segments that are sent together. {@code first}: whether these clients get their first one. */
-  record Burst(String address, Clients clients, TcpSegment segment, boolean first) {}
+  /** Segments that are sent together. */
+  record Burst(String address, Clients clients, TcpSegment segment) {}
 
   private static final class Batch {
     private final String address;
@@ -82,8 +81,7 @@ final class WakeUpSchedule {
         new Burst(
             batch.address,
             batch.clients.slice(batch.position, end),
-            lastRound ? TcpSegment.ACK : TcpSegment.SYN_ACK,
-            batch.round == 0);
+            lastRound ? TcpSegment.ACK : TcpSegment.SYN_ACK);
     nextBurst = millis + Math.ceilDiv(1000 * burst.clients().size(), PER_SECOND);
     batch.position = end;
     if (end == batch.clients.size()) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ class BackendWatchTest {
   private HeldAddresses held;
   private BackendWatch watch;
   private long endedAt;
+  private int checkMillis;
 
   /** What a handshake with cp-2 gives, by its port and the time of its start. */
   private BiFunction<Integer, Long, Handshakes.Result> cp2 = (p, t) -> Handshakes.Result.ACCEPTED;
@@ -52,7 +54,7 @@ class BackendWatchTest {
                 Path.of("src/test/resources/golden/keepalived/three-nodes/cp-1.conf")));
     machine.files().accept();
     held = new HeldAddresses(machine);
-    watch = new BackendWatch(machine, held, Network::new, new Balancers(), Runnable::run);
+    watch = new BackendWatch(machine, held, new FakeNetwork(), new Balancers(), Runnable::run);
   }
 
   static IntStream moments() {
@@ -88,6 +90,24 @@ class BackendWatchTest {
 
     assertThat(commands).containsExactly("down cp-2", "end cp-2");
     assertThat(endedAt).isEqualTo(1200);
+  }
+
+  @Test
+  void wakeUpWaitsForTheFirstProbesButNotForEver() {
+    // Given
+    node.add("192.0.2.100/32", "eth0");
+    held.update(node.links());
+
+    // When
+    watch.awaitFirstProbes();
+    long withoutProbes = node.millis();
+    run(1);
+    long probed = node.millis();
+    watch.awaitFirstProbes();
+
+    // Then
+    assertThat(withoutProbes).isEqualTo(400);
+    assertThat(node.millis()).isEqualTo(probed);
   }
 
   @Test
@@ -170,6 +190,18 @@ class BackendWatchTest {
     assertThat(commands).as(what).isEmpty();
   }
 
+  @ParameterizedTest(name = "cp-2 is ready: {0}")
+  @CsvSource({"true", "false"})
+  void slowAnswersAreWaitedFor(boolean ready) {
+    checkMillis = 2500;
+    down = millis -> List.of("cp-2");
+    checks = (name, millis) -> ready || !name.equals("cp-2") ? READY : NO_ETCD;
+
+    hold(60_000);
+
+    assertThat(commands.contains("end cp-2")).isEqualTo(!ready);
+  }
+
   @Test
   void serverThatFailsAgainLosesItsConnectionsAgain() {
     down = millis -> millis % 20_000 < 10_000 ? List.of("cp-2") : List.of();
@@ -195,11 +227,26 @@ class BackendWatchTest {
     for (long end = node.millis() + millis; node.millis() < end; ) {
       List<String> names = down.apply(node.millis());
       watch.update(Map.of("a", new LoadBalancer(true, 3, "hash", true, Map.of(), names)));
-      node.sleep(Math.min(1000, watch.step()));
+      var _ = watch.step();
+      node.sleep(BackendWatch.INTERVAL_MILLIS - node.millis() % BackendWatch.INTERVAL_MILLIS);
     }
   }
 
-  private final class Network implements Handshakes {
+  private final class FakeNetwork implements Network {
+    @Override
+    public Handshakes.Result handshake(InetSocketAddress to, int timeoutMillis) {
+      var one = new FakeHandshakes();
+      one.start(to);
+      return one.await(timeoutMillis);
+    }
+
+    @Override
+    public Handshakes handshakes() {
+      return new FakeHandshakes();
+    }
+  }
+
+  private final class FakeHandshakes implements Handshakes {
     private Result result = Result.SILENT;
 
     @Override
@@ -228,8 +275,9 @@ class BackendWatchTest {
     }
 
     @Override
-    public String check(Backend backend) {
-      return checks.apply(backend.name(), node.millis());
+    public String check(Backend backend, Duration timeout) {
+      node.sleep(Math.min(checkMillis, timeout.toMillis()));
+      return checkMillis > timeout.toMillis() ? "" : checks.apply(backend.name(), node.millis());
     }
 
     @Override

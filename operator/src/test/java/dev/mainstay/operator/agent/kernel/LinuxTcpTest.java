@@ -32,8 +32,7 @@ class LinuxTcpTest {
 
       // When
       new LinuxTcp()
-          .established(
-              c -> !c.local().equals(server.getLocalSocketAddress()) || listed.add(c.remote()));
+          .established(port -> port == server.getLocalPort(), c -> listed.add(c.remote()));
 
       // Then
       assertThat(listed)

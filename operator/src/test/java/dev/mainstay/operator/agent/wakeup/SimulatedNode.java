@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ final class SimulatedNode {
 
   private final HeldAddresses held;
   private final String address;
+  private final Path state;
 
   /** {@code cluster}: all nodes, once they exist. {@code golden}: file, with %d for the number. */
   SimulatedNode(Path folder, int number, String golden, List<SimulatedNode> cluster)
@@ -41,6 +43,7 @@ final class SimulatedNode {
     Path file = Path.of("src/test/resources/golden", golden.replace("%d", "" + number));
     machine.files().propose(Files.readString(file));
     machine.files().accept();
+    state = machine.files().folder().resolve("vrrp").resolve(VIP);
     held = new HeldAddresses(machine);
     own = new OwnClients(machine, tcp, held);
     PeerPages pages =
@@ -58,7 +61,17 @@ final class SimulatedNode {
     return own.page(InetAddress.ofLiteral(asking)).map(wire);
   }
 
+  /** On lo as the agent lends it, and elsewhere as keepalived adds it. */
   void take(String nic) {
+    try {
+      Files.writeString(state, nic.equals("lo") ? "BACKUP then" : "MASTER now");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    add(nic);
+  }
+
+  void add(String nic) {
     node.add(VIP + "/32", nic);
     held.update(node.links());
   }

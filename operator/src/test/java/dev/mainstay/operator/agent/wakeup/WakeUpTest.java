@@ -110,6 +110,19 @@ class WakeUpTest {
   }
 
   @Test
+  void backupWakesNobodyWithAnAddressThatWasAddedByHand() {
+    // Given
+    run(2000);
+
+    // When
+    second.add("eth0");
+    run(5000);
+
+    // Then
+    assertThat(second.tcp.sent).isEmpty();
+  }
+
+  @Test
   void nodeStopsSendingWhenItLosesTheAddress() {
     // Given
     run(2000);

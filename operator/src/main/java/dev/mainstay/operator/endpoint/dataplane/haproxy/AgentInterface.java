@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.dataplane.haproxy;
 import static dev.mainstay.operator.endpoint.dataplane.Token.address;
 import static dev.mainstay.operator.endpoint.dataplane.Token.addressAndPort;
 import static dev.mainstay.operator.endpoint.dataplane.Token.joined;
+import static dev.mainstay.operator.endpoint.dataplane.Token.millis;
 import static dev.mainstay.operator.endpoint.dataplane.Token.name;
 import static dev.mainstay.operator.endpoint.dataplane.Token.path;
 import static dev.mainstay.operator.endpoint.dataplane.Token.port;
@@ -59,7 +60,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
         () -> {
           file.line(word("mode http"));
           file.line(word("retries 0"));
-          file.line(word("timeout server 2s"));
+          file.line(word("timeout server"), millis(plan.spec().healthCheck().timeoutMillis()));
           file.line(word("http-reuse never"));
           file.line(word("http-request set-log-level silent"));
           file.line(word("http-request set-var(txn.server) path,field(3,/)"));
