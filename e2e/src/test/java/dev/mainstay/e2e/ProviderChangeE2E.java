@@ -76,7 +76,7 @@ class ProviderChangeE2E {
   }
 
   /** Waits until only one of the two programs has pods. */
-  private static void change(Mainstay mainstay, String provider) {
+  static void change(Mainstay mainstay, String provider) {
     mainstay.change("{\"provider\":\"" + provider + "\"}");
     String wanted = provider.equals("KubeVip") ? "kube-vip agent" : "keepalived agent";
     Waiting.until(

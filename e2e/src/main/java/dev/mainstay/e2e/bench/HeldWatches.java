@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.bench;
 
 import dev.mainstay.e2e.lab.HeldConnection;
+import dev.mainstay.e2e.lab.KubeadmCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Queue;
@@ -12,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Open watches without any events, and the number of them that the other side has closed. */
-final class HeldWatches implements AutoCloseable {
+public final class HeldWatches implements AutoCloseable {
   private static final String PATH =
       "/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=3600";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -32,7 +33,8 @@ final class HeldWatches implements AutoCloseable {
    *
    * @param token for an account that may watch ConfigMaps in the namespace default
    */
-  HeldWatches(String address, int port, String token, int wanted) throws InterruptedException {
+  public HeldWatches(String address, int port, String token, int wanted)
+      throws InterruptedException {
     var handshakes = new Semaphore(HANDSHAKES);
     long end = System.nanoTime() + LIMIT.toNanos();
     for (int i = 0; i < wanted && System.nanoTime() < end; i++) {
@@ -40,6 +42,25 @@ final class HeldWatches implements AutoCloseable {
       executor.execute(() -> hold(address, port, token, handshakes));
     }
     handshakes.acquire(HANDSHAKES);
+  }
+
+  /** Makes an account that may watch ConfigMaps, and returns its token. */
+  public static String token(KubeadmCluster cluster) {
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: ServiceAccount
+        metadata: {name: bench, namespace: default}
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {name: bench, namespace: default}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+        subjects: [{kind: ServiceAccount, name: bench, namespace: default}]
+        """);
+    return cluster
+        .kubectl("create", "token", "bench", "-n", "default", "--duration", "2h")
+        .orThrow("create token");
   }
 
   private void hold(String address, int port, String token, Semaphore handshakes) {
@@ -74,12 +95,12 @@ final class HeldWatches implements AutoCloseable {
   }
 
   /** Returns how many watches the API server answered with 200. */
-  int opened() {
+  public int opened() {
     return open.size();
   }
 
   /** Returns how many watches the other side has closed so far. */
-  int lost() {
+  public int lost() {
     return lost.get();
   }
 

@@ -188,7 +188,8 @@ public final class ThroughputMain {
     var balancers = new LoadBalancers(cluster, holder);
     double before = balancers.anonymousMiB();
     try (var watches =
-        new HeldWatches(installation.address(), installation.port(), token(), WATCHES)) {
+        new HeldWatches(
+            installation.address(), installation.port(), HeldWatches.token(cluster), WATCHES)) {
       long opened = System.nanoTime();
       System.out.printf("%d of %d watches are open%n", watches.opened(), WATCHES);
       Waiting.sleep(REST);
@@ -211,24 +212,5 @@ public final class ThroughputMain {
           before,
           held);
     }
-  }
-
-  /** Creates a ServiceAccount that may read in one namespace. Anonymous clients may not watch. */
-  private String token() {
-    cluster.apply(
-        """
-        apiVersion: v1
-        kind: ServiceAccount
-        metadata: {name: bench, namespace: default}
-        ---
-        apiVersion: rbac.authorization.k8s.io/v1
-        kind: RoleBinding
-        metadata: {name: bench, namespace: default}
-        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
-        subjects: [{kind: ServiceAccount, name: bench, namespace: default}]
-        """);
-    return cluster
-        .kubectl("create", "token", "bench", "-n", "default", "--duration", "2h")
-        .orThrow("create token");
   }
 }

@@ -191,6 +191,24 @@ public final class Faults {
     nft(node, "delete table netdev " + CUT_TABLE);
   }
 
+  /** Drops the IP packets from and to the node, except VRRP. The kernel ends that after this time. */
+  public void losePackets(LabNode node, Duration time) {
+    nft(
+        node,
+        """
+        add table inet lab_loss
+        delete table inet lab_loss
+        add table inet lab_loss
+        add set inet lab_loss lossy { type ifname; flags timeout; }
+        add chain inet lab_loss in { type filter hook prerouting priority raw; }
+        add chain inet lab_loss out { type filter hook postrouting priority raw; }
+        add rule inet lab_loss in iifname @lossy meta l4proto != 112 drop
+        add rule inet lab_loss out oifname @lossy meta l4proto != 112 drop
+        add element inet lab_loss lossy { "eth0" timeout %dms }
+        """
+            .formatted(time.toMillis()));
+  }
+
   /** Unplugs the network cable. The interface loses its link and routes but keeps its addresses. */
   public Instant unplug(LabNode node) {
     Instant before = Instant.now();
