@@ -191,7 +191,9 @@ public final class Faults {
     nft(node, "delete table netdev " + CUT_TABLE);
   }
 
-  /** Drops the IP packets from and to the node, except VRRP. The kernel ends that after this time. */
+  /**
+   * Drops the IP packets from and to the node, except VRRP. The kernel ends that after this time.
+   */
   public void losePackets(LabNode node, Duration time) {
     nft(
         node,
