@@ -20,8 +20,8 @@ record Measurement(Installation installation) {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration OUTAGE_LIMIT = Duration.ofMinutes(2);
 
-  /** For this long a status may still show the state before the fault. */
-  private static final Duration STATUS_AGE = Duration.ofSeconds(5);
+  /** A dead node stays down during the run, so no timer of a system fails requests later. */
+  private static final Duration QUIET_AFTER_NODE_KILL = Duration.ofSeconds(3);
 
   FaultRun take(Scenario scenario, Fault fault) {
     long began = System.nanoTime();
@@ -38,13 +38,15 @@ record Measurement(Installation installation) {
       struck = Instant.now();
       fault.strike(holder);
       // We wait before any kubectl call, because kubectl needs a whole core for a second.
-      probe.awaitQuiet(installation.quiet(), OUTAGE_LIMIT);
+      probe.awaitQuiet(
+          scenario == Scenario.NODE_KILL ? QUIET_AFTER_NODE_KILL : installation.quiet(),
+          OUTAGE_LIMIT);
       seen = probe.stop();
       moves = neighbour.stop();
     }
     Long reported = installation.reportedMillis(known, struck, fault.untilReported());
     fault.repair(holder);
-    Waiting.sleep(STATUS_AGE);
+    Waiting.sleep(installation.statusAge());
     installation.awaitWhole(LIMIT);
     return FaultRun.of(struck, seen, moves, reported, Duration.ofNanos(System.nanoTime() - began));
   }

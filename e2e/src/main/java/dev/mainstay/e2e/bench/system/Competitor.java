@@ -14,12 +14,6 @@ abstract class Competitor implements Installation {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration LOOK = Duration.ofSeconds(2);
 
-  /**
-   * The holder must be the same this many times in a row. With the kubeadm document, keepalived
-   * moves the address back some seconds after a node has returned.
-   */
-  private static final int STEADY_LOOKS = 5;
-
   private final KubeadmCluster cluster;
   private final String address;
 
@@ -36,6 +30,9 @@ abstract class Competitor implements Installation {
 
   /** One {@code pgrep -f} pattern for each kind of process that must run on every node. */
   abstract List<String> processes();
+
+  /** The holder must be the same this many times in a row before the next run begins. */
+  abstract int steadyLooks();
 
   KubeadmCluster cluster() {
     return cluster;
@@ -81,7 +78,7 @@ abstract class Competitor implements Installation {
   public void awaitWhole(Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
     Optional<LabNode> before = Optional.empty();
-    for (int steady = 0; steady < STEADY_LOOKS; ) {
+    for (int steady = 0; steady < steadyLooks(); ) {
       Optional<LabNode> now = whole() ? kernelHolder() : Optional.empty();
       steady = now.isEmpty() ? 0 : now.equals(before) ? steady + 1 : 1;
       before = now;
@@ -117,6 +114,12 @@ abstract class Competitor implements Installation {
   private Optional<LabNode> kernelHolder() {
     List<String> holders = cluster.kernelHolders(address, cluster.controlPlaneNodes());
     return holders.size() == 1 ? Optional.of(cluster.node(holders.getFirst())) : Optional.empty();
+  }
+
+  /** {@link #awaitWhole} asks the nodes themselves. */
+  @Override
+  public Duration statusAge() {
+    return Duration.ZERO;
   }
 
   /**

@@ -39,6 +39,11 @@ public interface Installation {
   /** A run is over when no attempt has failed for this long. */
   Duration quiet();
 
+  /** For this long {@link #awaitWhole} may still see the state before a fault. */
+  default Duration statusAge() {
+    return Duration.ofSeconds(5);
+  }
+
   /** The faults for this scenario. If there are several, the runs alternate between them. */
   List<Fault> faults(Scenario scenario);
 

@@ -135,6 +135,12 @@ public final class KubeVip extends Competitor {
     return List.of("^/kube-vip");
   }
 
+  /** A node that returns does not take the Lease back. */
+  @Override
+  int steadyLooks() {
+    return 2;
+  }
+
   @Override
   public int port() {
     return 6443;

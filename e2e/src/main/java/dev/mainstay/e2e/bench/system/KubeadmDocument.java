@@ -105,6 +105,12 @@ final class KubeadmDocument extends Competitor {
     return List.of("^haproxy", "^keepalived");
   }
 
+  /** keepalived moves the address back some seconds after a node has returned. */
+  @Override
+  int steadyLooks() {
+    return 5;
+  }
+
   @Override
   public int port() {
     return PORT;
