@@ -1,5 +1,5 @@
 # Programs that check files for other products: health checks of Argo CD, with the same Lua interpreter, and workflows
-# of GitHub.
+# of GitHub. shellcheck is for our own scripts.
 FROM mainstay/lab-go:dev AS build
 WORKDIR /src
 COPY main.go ./
@@ -7,4 +7,5 @@ RUN go mod init argo-health && go get github.com/yuin/gopher-lua@v1.1.1 && go bu
     && GOBIN=/out go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 \
     && rm -rf /root/go/pkg /root/.cache
 FROM debian:trixie-slim
+RUN apt-get update && apt-get install -y --no-install-recommends shellcheck && rm -rf /var/lib/apt/lists/*
 COPY --from=build /out /usr/local/bin

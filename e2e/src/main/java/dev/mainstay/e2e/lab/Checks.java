@@ -31,6 +31,11 @@ public final class Checks {
         .stdout();
   }
 
+  /** Runs shellcheck on a script. Its exit code is 0 if nothing is wrong. */
+  public static ExecResult shellcheck(String script) {
+    return run(IMAGE, Map.of("/script.sh", script), "shellcheck", "/script.sh");
+  }
+
   /**
    * Opens a page in Chromium, and returns it as it is after its scripts have run.
    *

@@ -1,0 +1,50 @@
+package dev.mainstay.e2e.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.lab.Checks;
+import dev.mainstay.e2e.lab.ExecResult;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@RequiresDocker
+class ShellScriptsIT {
+  private static final Path ROOT = Checkout.root();
+
+  static List<String> scripts() throws IOException {
+    List<String> scripts = new ArrayList<>();
+    for (String folder : List.of("e2e/lab", "e2e/src", "operator/images", "operator/src")) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+        files
+            .map(file -> ROOT.relativize(file).toString())
+            .filter(name -> name.endsWith(".sh"))
+            .forEach(scripts::add);
+      }
+    }
+    scripts.removeAll(
+        Files.readAllLines(ROOT.resolve("e2e/src/test/resources/scripts-without-shellcheck.txt")));
+    return scripts;
+  }
+
+  @ParameterizedTest
+  @MethodSource("scripts")
+  void scriptHasNoMistake(String script) throws IOException {
+    ExecResult result = Checks.shellcheck(Files.readString(ROOT.resolve(script)));
+
+    assertThat(result.exitCode()).as(script + result.stdout()).isZero();
+  }
+
+  @Test
+  void mistakeIsFound() {
+    assertThat(Checks.shellcheck("#!/bin/sh\nrm $1\n").stdout()).contains("SC2086");
+  }
+}
