@@ -64,15 +64,19 @@ final class BackendHealth {
         .toList();
   }
 
-  /** The holder reaches fewer API servers than others do, and clients depend on the holder. */
+  /**
+   * The holder reaches fewer API servers than others do, and clients depend on the holder. It also
+   * learns of a dead server before the others, so the message does not claim that all answer.
+   */
   private static Line narrow(String node, NodeReport report, int up) {
     String down =
         report.backendsDown().isEmpty() ? "" : ", not " + String.join(", ", report.backendsDown());
     return new Line(
         Truth.FALSE,
         EndpointReason.SOME_DO_NOT_ANSWER,
-        ("Every API server answers, but node %s, which holds a virtual IP, reaches %d of %d%s. Look at"
-                + " the network from %s to them.")
+        ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s. The last health"
+                + " checks of another node reached all. If that lasts, look at the network from %s"
+                + " to them.")
             .formatted(node, report.backendsUp(), up, down, node));
   }
 

@@ -300,7 +300,8 @@ class StatusFactoryTest {
     // Then
     assertThat(truths(status)).containsEntry("BackendsHealthy", "False SomeDoNotAnswer");
     assertThat(condition(status, "BackendsHealthy").message())
-        .contains("node cp-1, which holds a virtual IP, reaches 1 of 3, not cp-2, cp-3.");
+        .contains("node cp-1, which holds a virtual IP, reaches 1 of 3, not cp-2, cp-3.")
+        .doesNotContain("Every API server answers");
   }
 
   @Test
