@@ -30,7 +30,8 @@ public final class ClientsSection {
         of the faulty node, unless the system sends all clients to the holder.
       - **Requests** are four writes a second on such a connection. The stopped etcd member is the holder's.
       - The pod and the Service are created right after the fault. Their times include the usual work of the **kubelet**
-        and of **kube-proxy**, which both use the virtual IP.
+        and of **kube-proxy**, which both use the virtual IP. If etcd's leader dies, creating the Service can take 7 s: the
+        API server holds the lock of its address allocator until the write to the dead leader times out.
       - All changes go directly to an API server that the fault leaves alone. **etcd accepts writes** is the time until
         the first of them succeeds, or a longer pause after it.
       - A run ends when all clients work again, or after %d s. Percentiles are nearest-rank: with fewer than 100 runs the
