@@ -42,8 +42,11 @@ public final class ThroughputMain {
   private static final Duration ROUND = Duration.ofSeconds(6);
   private static final Duration WARM_UP = Duration.ofSeconds(5);
 
-  /** Ascending, because a rate that is too high keeps all three nodes busy for a minute. */
-  private static final List<Integer> RATES = List.of(50, 100, 200, 350, 500, 750, 1000);
+  /**
+   * Ascending, because a rate that is too high keeps all three nodes busy for a minute. Two cores
+   * can pass the trial with 750, but not that and a roll-out: about half of the requests then fail.
+   */
+  private static final List<Integer> RATES = List.of(50, 100, 200, 350, 500);
 
   private static final Duration TRIAL = Duration.ofSeconds(5);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
