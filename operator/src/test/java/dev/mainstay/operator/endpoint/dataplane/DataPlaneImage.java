@@ -21,7 +21,7 @@ final class DataPlaneImage {
       cp /etc/ssl/certs/ca-certificates.crt /etc/mainstay/ca/ca.crt || exit 99
       """;
 
-  private static final String IMAGE = "mainstay/mainstay:dev";
+  private static final String IMAGE = System.getProperty("mainstay.image", "mainstay/mainstay:dev");
   private static final long TIMEOUT_SECONDS = 60;
 
   private DataPlaneImage() {}
