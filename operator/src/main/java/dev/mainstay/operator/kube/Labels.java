@@ -33,6 +33,15 @@ public final class Labels {
    */
   public static final String SWITCHOVER = "mainstay.dev/switchover";
 
+  /** Set by users on the resource: the addresses, port and interfaces that clients may lose. */
+  public static final String GIVE_UP = "mainstay.dev/give-up";
+
+  /** Set by users on the resource: virtual IPs that no kube-vip on their node manages. */
+  public static final String ADOPT = "mainstay.dev/adopt";
+
+  /** On the ConfigMap of the agents: the virtualRouterId from which the ids were given. */
+  public static final String FIRST_ROUTER_ID = "mainstay.dev/first-router-id";
+
   /** Label of every control-plane node. kubeadm leaves its value empty, k3s and RKE2 use "true". */
   public static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 

@@ -89,7 +89,8 @@ public final class ClusterUse {
         && parsed(server).map(URI::getPort).filter(p -> p == port || p < 0).isPresent();
   }
 
-  private static Set<String> addresses(String server, Map<String, Set<String>> resolved) {
+  /** The IP addresses of a server that is given as a URL, or as host and port. */
+  public static Set<String> addresses(String server, Map<String, Set<String>> resolved) {
     return parsed(server)
         .map(URI::getHost)
         .map(host -> resolved.getOrDefault(host, Set.of(host)))
