@@ -5,7 +5,9 @@ import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.plan.Component;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,15 @@ public final class Memory {
   /** Nodes that have left, according to the API server. */
   public final Stopwatch<String> leaving;
 
+  /** Leases whose node cannot serve their addresses. The key names the Lease and the node. */
+  public final Stopwatch<String> stranded;
+
+  /** Nodes whose configuration is gone, and that still have their pods. */
+  public final Stopwatch<String> ending;
+
+  /** Names of kube-vip pods that were seen while their network was down. */
+  public final Set<String> offline = new HashSet<>();
+
   /** Nodes that stopped announcing an address. Used only with BGP. */
   public final Withdrawals withdrawals = new Withdrawals();
 
@@ -73,6 +84,8 @@ public final class Memory {
     this.out = new Stopwatch<>(nanos);
     this.ready = new Stopwatch<>(nanos);
     this.leaving = new Stopwatch<>(nanos);
+    this.stranded = new Stopwatch<>(nanos);
+    this.ending = new Stopwatch<>(nanos);
   }
 
   /**

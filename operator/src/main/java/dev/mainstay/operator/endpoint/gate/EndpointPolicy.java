@@ -11,7 +11,10 @@ import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * May this spec be served by these nodes? The schema checks the object alone. These checks also
@@ -45,23 +48,33 @@ public final class EndpointPolicy {
   }
 
   static Verdict interfacesExist(Snapshot seen, VirtualIP vip) {
-    for (NodeFacts node : seen.nodeFacts()) {
-      // A node that had a place and lost it has a fault, which must not stop changes for the
-      // others.
-      if (node.agent().isPresent()
-          && !seated(seen, vip, node)
-          && Placement.of(seen.spec(), node, vip).isEmpty()) {
-        return noPlace(seen, vip, node);
-      }
+    Set<String> seated = seated(seen, vip);
+    List<NodeFacts> reporting =
+        seen.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
+    List<NodeFacts> unplaced =
+        reporting.stream().filter(node -> Placement.of(seen.spec(), node, vip).isEmpty()).toList();
+    // A network that is down on all nodes must not keep a new node from the other networks.
+    if (!seated.isEmpty() && unplaced.equals(reporting)) {
+      return new Allow();
     }
-    return new Allow();
+    // A node that had a place and lost it has a fault, which must not stop changes for the others.
+    return unplaced.stream()
+        .filter(node -> !seated.contains(node.name()))
+        .findFirst()
+        .map(node -> noPlace(seen, vip, node))
+        .orElse(new Allow());
   }
 
-  private static boolean seated(Snapshot seen, VirtualIP vip, NodeFacts node) {
+  /** Nodes that were given the address, on the interface that the spec names now. */
+  private static Set<String> seated(Snapshot seen, VirtualIP vip) {
     Allocation.Instance instance = seen.allocation().instances().get(vip.address());
-    return seen.served().contains(vip.address())
-        && instance != null
-        && instance.seats().containsKey(node.name());
+    if (instance == null || !seen.served().contains(vip.address())) {
+      return Set.of();
+    }
+    return instance.seats().entrySet().stream()
+        .filter(seat -> vip.iface() == null || seat.getValue().iface().equals(vip.iface()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   private static Verdict noPlace(Snapshot seen, VirtualIP vip, NodeFacts node) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EndpointPolicyTest {
@@ -157,23 +158,24 @@ class EndpointPolicyTest {
     assertThat(reason(node)).contains("AddressBelongsToNode");
   }
 
-  @Test
-  void nodeThatLostItsInterfaceDoesNotBlockChanges() {
+  /** Only cp-1 was given the address. */
+  @ParameterizedTest(name = "{0} with interface {1}: {2}")
+  @CsvSource({"cp-1, , Allow", "new, , Allow", "cp-1, eth1, Allow", "cp-1, eth7, Reject"})
+  void lostNetworkDoesNotBlockChanges(String name, @Nullable String nic, String verdict) {
     // Given
     var seat = new Allocation.Seat(254, "eth1", "198.51.100.11");
     var given = new Allocation.Instance(51, Map.of("cp-1", seat));
     var node =
-        new NodeFacts(
-            "cp-1", "192.0.2.11", false, agent(new Nic("eth0", List.of("192.0.2.11/24"))));
+        new NodeFacts(name, "192.0.2.11", false, agent(new Nic("eth0", List.of("192.0.2.11/24"))));
     var in =
-        new SnapshotBuilder(spec("198.51.100.100", null, 8443))
+        new SnapshotBuilder(spec("198.51.100.100", nic, 8443))
             .nodes(List.of(node))
             .served("198.51.100.100")
             .allocation(new Allocation(0, Map.of("198.51.100.100", given)))
             .build();
 
     // Then
-    assertThat(EndpointPolicy.mayServe(in)).isInstanceOf(Verdict.Allow.class);
+    assertThat(EndpointPolicy.mayServe(in).getClass().getSimpleName()).isEqualTo(verdict);
   }
 
   private static Optional<String> reason(NodeFacts node) {
