@@ -91,7 +91,7 @@ conditions:
 - type: "HolderUnique"
   status: "True"
   reason: "OneHolder"
-  message: "One node holds each virtual IP."
+  message: "One node holds each virtual IP, and no other machine answers its ARP probes."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Paused"

@@ -47,7 +47,10 @@ public final class ReportJson {
         new Field("speaksVrrp", report.speaksVrrp()),
         new Field(
             "kubelet", kubelet == null ? null : List.of(new Field("server", kubelet.server()))),
-        new Field("woken", report.woken().isEmpty() ? null : new TreeMap<>(report.woken())));
+        new Field("woken", report.woken().isEmpty() ? null : new TreeMap<>(report.woken())),
+        new Field(
+            "alsoAnswering",
+            report.alsoAnswering().isEmpty() ? null : new TreeMap<>(report.alsoAnswering())));
   }
 
   private static List<Field> vrrp(NodeReport.Vrrp vrrp) {

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
+import dev.mainstay.operator.agent.kernel.LinuxArp;
+import dev.mainstay.operator.agent.node.ArpWatch;
 import dev.mainstay.operator.agent.node.ConfigFolder;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.HostFiles;
@@ -50,6 +52,7 @@ public final class AgentMain {
   private final Agent agent;
   private final SourceWatch sources;
   private final DeadConnections deadConnections;
+  private final ArpWatch arp = new ArpWatch(new LinuxArp(), this::log);
   private final Figures figures;
   private final NodePages pages;
   private final Changes changes;
@@ -190,7 +193,8 @@ public final class AgentMain {
     rounds.incrementAndGet();
     try {
       Agent.Findings found = agent.round();
-      NodeReport report = deadConnections.after(found);
+      NodeReport report =
+          deadConnections.after(found).withAlsoAnswering(arp.next(found.report(), clock.millis()));
       pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {
       log("this round failed: " + e);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param speaksVrrp whether any program on the node does, including programs that do not belong to
  *     Mainstay
  * @param woken by virtual IP, how many clients the node woke when it got the address the last time
+ * @param alsoAnswering by virtual IP that the node has and sends ARP probes for, the hardware
+ *     addresses of other machines that keep answering them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -28,7 +30,8 @@ public record NodeReport(
     List<Integer> listening,
     boolean speaksVrrp,
     @Nullable Kubelet kubelet,
-    Map<String, Integer> woken) {
+    Map<String, Integer> woken,
+    Map<String, List<String>> alsoAnswering) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -36,6 +39,7 @@ public record NodeReport(
     interfaces = interfaces == null ? List.of() : List.copyOf(interfaces);
     listening = listening == null ? List.of() : List.copyOf(listening);
     woken = woken == null ? Map.of() : Map.copyOf(woken);
+    alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
   }
 
   /** The report of a node that has had no virtual IP yet. */
@@ -48,7 +52,17 @@ public record NodeReport(
       List<Integer> listening,
       boolean speaksVrrp,
       @Nullable Kubelet kubelet) {
-    this(node, vrrp, config, loadBalancers, interfaces, listening, speaksVrrp, kubelet, Map.of());
+    this(
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        Map.of(),
+        Map.of());
   }
 
   /**
@@ -146,12 +160,44 @@ public record NodeReport(
 
   NodeReport withInterfaces(List<Nic> others) {
     return new NodeReport(
-        node, vrrp, config, loadBalancers, others, listening, speaksVrrp, kubelet, woken);
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        others,
+        listening,
+        speaksVrrp,
+        kubelet,
+        woken,
+        alsoAnswering);
   }
 
   public NodeReport withWoken(Map<String, Integer> counts) {
     return new NodeReport(
-        node, vrrp, config, loadBalancers, interfaces, listening, speaksVrrp, kubelet, counts);
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        counts,
+        alsoAnswering);
+  }
+
+  public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
+    return new NodeReport(
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        woken,
+        machines);
   }
 
   /** Virtual IPs on which clients reach this node. */

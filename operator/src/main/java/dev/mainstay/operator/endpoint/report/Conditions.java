@@ -195,10 +195,11 @@ final class Conditions {
     if (plan.instances().isEmpty() || seen.reports().isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
-    return seen.holders()
-        .doubt()
-        .filter(d -> !was(seen, HOLDER_UNIQUE) || lasts(plan, doubts.holder()))
-        .orElse(new Line(Truth.TRUE, EndpointReason.ONE_HOLDER, "One node holds each virtual IP."));
+    Optional<Line> doubt =
+        seen.holders()
+            .doubt()
+            .filter(d -> !was(seen, HOLDER_UNIQUE) || lasts(plan, doubts.holder()));
+    return SecondMachines.found(seen).or(() -> doubt).orElseGet(() -> SecondMachines.none(seen));
   }
 
   /**

@@ -39,7 +39,8 @@ class ReportJsonTest {
               List.of(22, 6443),
               true,
               new Kubelet("https://192.0.2.11:6443"),
-              Map.of("192.0.2.100", 17)));
+              Map.of("192.0.2.100", 17),
+              Map.of("192.0.2.100", List.of("02:00:00:00:00:12"), "192.0.2.101", List.of())));
 
   private static final Answer EMPTY =
       new Answer(

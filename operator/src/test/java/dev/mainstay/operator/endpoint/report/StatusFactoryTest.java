@@ -209,6 +209,33 @@ class StatusFactoryTest {
     assertThat(truths(after)).containsEntry("HolderUnique", unique).containsEntry("Ready", ready);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          case                     | answers | silent | HolderUnique         | message has
+          killed former holder     | 11      | cp-1   | False SeveralHolders | on node cp-2, but node cp-1 (02:00:00:00:00:11) answers
+          foreign machine          | 77      | cp-3   | False SeveralHolders | hardware address 02:00:00:00:00:77 answers
+          target of a switchover   | 11      | cp-3   | True OneHolder       | no other machine
+          last word of a dead node | 77      | cp-2   | True OneHolder       | One node holds
+          """)
+  void secondMachineCountsAlsoIfItReportsNothing(
+      String name, String answers, String silent, String unique, String message) {
+    // Given
+    ControlPlaneEndpointStatus before = new ObservedCluster(3).holder("cp-1").status();
+    var cluster = new ObservedCluster(3).holderThatHears("cp-2", "02:00:00:00:00:" + answers);
+
+    // When
+    ControlPlaneEndpointStatus after = cluster.silent(silent).after(before);
+
+    // Then
+    assertThat(truths(after)).containsEntry("HolderUnique", unique);
+    assertThat(condition(after, "HolderUnique").message()).contains(message);
+    assertThat(truths(after).get("Ready")).startsWith(unique.substring(0, 4));
+  }
+
   @Test
   void holderStaysInStatusWhenItsPollFails() {
     // Given
@@ -378,6 +405,7 @@ class StatusFactoryTest {
     private ControlPlaneEndpointSpec spec = Specs.with("");
     private Map<String, Integer> checkCodes = Map.of();
     private List<String> down = List.of();
+    private List<String> others = List.of();
 
     ObservedCluster(int nodes) {
       for (int i = 1; i <= nodes; i++) {
@@ -396,11 +424,12 @@ class StatusFactoryTest {
               Map.of(
                   "lb-a", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down),
                   "lb-b", new LoadBalancer(true, up, LB_HASH, true, Map.of(), down)),
-              List.of(),
+              List.of(new NodeReport.Nic("eth0", "02:00:00:00:00:1" + node.charAt(3), List.of())),
               List.of(),
               true,
               new NodeReport.Kubelet("https://192.0.2.1" + node.charAt(3) + ":6443"));
-      return new NodeSight(node, report, NOW, 0);
+      return new NodeSight(
+          node, report.withAlsoAnswering(holds ? Map.of(VIP, others) : Map.of()), NOW, 0);
     }
 
     ObservedCluster holder(String node) {
@@ -414,6 +443,14 @@ class StatusFactoryTest {
       down = apiServers;
       holder(node);
       down = List.of();
+      return this;
+    }
+
+    /** The holder's ARP probes are answered from this hardware address. */
+    ObservedCluster holderThatHears(String node, String mac) {
+      others = List.of(mac);
+      holder(node);
+      others = List.of();
       return this;
     }
 

@@ -1,0 +1,116 @@
+package dev.mainstay.operator.agent.kernel;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** ARP through one packet socket. Starting arping each second would cost a process each time. */
+public final class LinuxArp implements Arp {
+  private static final int AF_PACKET = 17;
+  private static final short ETH_P_ARP = 0x0806;
+  private static final Path INTERFACES = Path.of("/sys/class/net");
+  private static final HexFormat MAC = HexFormat.ofDelimiter(":");
+  private static final byte[] EVERYBODY = MAC.parseHex("ff:ff:ff:ff:ff:ff");
+
+  /** Ethernet, IPv4, and the lengths of their addresses. */
+  private static final byte[] FORMAT = {0, 1, 8, 0, 6, 4};
+
+  private static final short REQUEST = 1;
+  private static final short REPLY = 2;
+
+  // Positions in a frame, which begins with the Ethernet header.
+  private static final int OPERATION = 20;
+  private static final int SENDER_MAC = 22;
+  private static final int SENDER_IP = 28;
+  private static final int TARGET_MAC = 32;
+  private static final int TARGET_IP = 38;
+  private static final int END = 42;
+
+  /** More than the socket's buffer holds. In a broadcast storm the reading would never end. */
+  private static final int MOST_FRAMES = 1024;
+
+  private @Nullable NativeSocket socket;
+
+  @Override
+  public void probe(String nic, String mac, String address) throws IOException {
+    if (socket == null) {
+      socket = new NativeSocket(AF_PACKET, networkOrder(ETH_P_ARP));
+    }
+    byte[] own = MAC.parseHex(mac);
+    ByteBuffer frame = ByteBuffer.allocate(END).put(EVERYBODY).put(own).putShort(ETH_P_ARP);
+    frame.put(FORMAT).putShort(REQUEST).put(own);
+    frame.put(TARGET_IP, Inet4Address.ofLiteral(address).getAddress());
+    socket.send(frame.array(), sockaddr(nic));
+  }
+
+  /** A struct sockaddr_ll. The index is read each time, because an interface may be made again. */
+  private static byte[] sockaddr(String nic) throws IOException {
+    int index = Integer.parseInt(attribute(INTERFACES.resolve(nic), "ifindex"));
+    return ByteBuffer.allocate(20)
+        .order(ByteOrder.nativeOrder())
+        .putShort((short) AF_PACKET)
+        .putShort((short) networkOrder(ETH_P_ARP))
+        .putInt(index)
+        .array();
+  }
+
+  private static int networkOrder(short value) {
+    return Short.toUnsignedInt(
+        ByteBuffer.allocate(2).putShort(0, value).order(ByteOrder.nativeOrder()).getShort(0));
+  }
+
+  @Override
+  public List<Reply> replies() {
+    List<Reply> replies = new ArrayList<>();
+    try {
+      for (int i = 0; socket != null && i < MOST_FRAMES; i++) {
+        ByteBuffer frame = socket.receive().order(ByteOrder.BIG_ENDIAN);
+        if (frame.limit() >= END && frame.getShort(OPERATION) == REPLY) {
+          replies.add(reply(frame));
+        }
+      }
+    } catch (IOException e) {
+      // No more frames are waiting.
+    }
+    return replies;
+  }
+
+  private static Reply reply(ByteBuffer received) throws IOException {
+    byte[] frame = new byte[END];
+    received.get(frame);
+    return new Reply(
+        InetAddress.getByAddress(Arrays.copyOfRange(frame, SENDER_IP, TARGET_MAC)).getHostAddress(),
+        MAC.formatHex(frame, SENDER_MAC, SENDER_IP),
+        MAC.formatHex(frame, TARGET_MAC, TARGET_IP));
+  }
+
+  @Override
+  public Set<String> ownHardwareAddresses() throws IOException {
+    Set<String> own = new HashSet<>();
+    try (var nics = Files.newDirectoryStream(INTERFACES)) {
+      for (Path nic : nics) {
+        try {
+          own.add(attribute(nic, "address"));
+        } catch (IOException e) {
+          // The interface was removed in the meantime, or the entry is none.
+        }
+      }
+    }
+    return own;
+  }
+
+  private static String attribute(Path nic, String name) throws IOException {
+    return Files.readString(nic.resolve(name)).strip();
+  }
+}
