@@ -61,7 +61,7 @@ public final class NextStep {
     return switch (verdict) {
       case Verdict.Reject r -> instead(new Step.Stop(r.reason(), r.message() + unmet()));
       case Verdict.Hold h when h.reason() == EndpointReason.WAITING_FOR_AGENTS -> {
-        Step step = Rollout.agents(states.agents());
+        Step step = Rollout.agents(states.agents(damaged));
         yield instead(step instanceof Step.Done ? new Step.Wait(h.reason(), h.message()) : step);
       }
       case Verdict.Hold h -> instead(new Step.Wait(h.reason(), h.message() + unmet()));

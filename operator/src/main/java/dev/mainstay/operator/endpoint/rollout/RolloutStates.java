@@ -46,10 +46,10 @@ final class RolloutStates {
    * The state for starting the agents. While no agent reports, the holders of the addresses are
    * unknown.
    */
-  RolloutState agents() {
+  RolloutState agents(Set<Component> damaged) {
     Map<Component, String> vip = new HashMap<>(templates);
     vip.keySet().retainAll(Set.of(Component.VIP));
-    return state(vip, Set.of(), "", Map.of(), Map.of(), Map.of());
+    return state(vip, damaged, "", Map.of(), Map.of(), Map.of());
   }
 
   RolloutState all(Set<Component> damaged) {
