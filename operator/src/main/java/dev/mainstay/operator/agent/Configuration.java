@@ -149,17 +149,18 @@ final class Configuration {
     }
     Node.Output test =
         machine.node().run("keepalived", "--config-test", "--use-file", proposed.toString());
+    long begun = machine.time().millis();
     return test.ok()
         ? Adoption.unknown(candidate, look.get()).stream()
             .filter(Vip::ipv4)
-            .flatMap(vip -> candidate.vrrpOf(vip).flatMap(v -> start(vip, v)).stream())
+            .flatMap(vip -> candidate.vrrpOf(vip).flatMap(v -> start(vip, v, begun)).stream())
             .findFirst()
         : Optional.of(Refusals.complaint(test.text()));
   }
 
   /** Why keepalived must not begin with a virtual IP that it does not have yet. */
-  private Optional<String> start(Vip vip, Vrrp vrrp) {
-    return source.servedElsewhere(vip) ? holders.unheard(vrrp) : holders.foreign(vrrp);
+  private Optional<String> start(Vip vip, Vrrp vrrp, long begun) {
+    return source.servedElsewhere(vip) ? holders.unheard(vrrp, begun) : holders.foreign(vrrp);
   }
 
   /** The log says it once; the status repeats it. */

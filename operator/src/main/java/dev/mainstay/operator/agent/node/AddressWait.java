@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.rules.HolderSearch.Neighbours;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.rules.Vrrp;
 import dev.mainstay.operator.agent.rules.Waiting;
@@ -69,9 +70,20 @@ public final class AddressWait {
                 .anyMatch(host -> machine.node().listens(host, port)));
   }
 
-  /** Asked twice, because a packet may get lost. */
+  /**
+   * Asked twice, because a packet may get lost. A network on which nobody answers counts only if no
+   * other one works, or its fault would keep the other addresses from starting.
+   */
   private boolean answersArp(KeepalivedText active) {
-    return active.vrrp().stream().anyMatch(vrrp -> holders.neighbours(vrrp).taken(vrrp));
+    boolean free = false;
+    for (Vrrp vrrp : active.vrrp()) {
+      Neighbours answers = holders.neighbours(vrrp);
+      if (!answers.owners().isEmpty()) {
+        return true;
+      }
+      free |= !answers.taken(vrrp);
+    }
+    return !free;
   }
 
   private static Stream<String> nodes(Vrrp vrrp) {

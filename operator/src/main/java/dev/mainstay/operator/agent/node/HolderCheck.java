@@ -44,7 +44,15 @@ public final class HolderCheck {
    * not.
    */
   public Optional<String> unheard(Vrrp vrrp) {
-    if (vrrp.peers().isEmpty()) {
+    return unheard(vrrp, time.millis());
+  }
+
+  /**
+   * The same for one of several addresses. They share the time of waiting for a holder, which has
+   * {@code begun} with the first one. So a network on which nobody answers delays no other.
+   */
+  public Optional<String> unheard(Vrrp vrrp, long begun) {
+    if (vrrp.peers().isEmpty() || !isConnected(vrrp)) {
       return Optional.empty();
     }
     try (var ear = new VrrpEar(machine, List.of(vrrp))) {
@@ -52,7 +60,7 @@ public final class HolderCheck {
         log.accept("this node cannot listen for VRRP, so keepalived starts without");
         return Optional.empty();
       }
-      Optional<String> holder = holder(vrrp);
+      Optional<String> holder = holder(vrrp, begun);
       if (holder.isEmpty()) {
         return Optional.empty();
       }
@@ -68,8 +76,8 @@ public final class HolderCheck {
   }
 
   /** The answer of another node that has the address; empty if none appears in time. */
-  private Optional<String> holder(Vrrp vrrp) {
-    long end = time.millis() + HolderSearch.patienceMillis(vrrp);
+  private Optional<String> holder(Vrrp vrrp, long begun) {
+    long end = begun + HolderSearch.patienceMillis(vrrp);
     while (true) {
       // With the address on this node, the kernel would send the question to this node itself.
       String answer =
@@ -82,6 +90,15 @@ public final class HolderCheck {
       }
       pause();
     }
+  }
+
+  /**
+   * Without its network, keepalived does not take the address. The holder may still answer through
+   * a router, although its VRRP cannot arrive.
+   */
+  private boolean isConnected(Vrrp vrrp) {
+    return node.links().stream()
+        .anyMatch(link -> link.name().equals(vrrp.nic()) && link.up() && link.has(vrrp.source()));
   }
 
   private void pause() {

@@ -76,6 +76,8 @@ public final class KubeVipWatch {
       if (vip.routed()) {
         routed.add(vip);
         name = here && able ? obstacle.orElse("MASTER") : "FAULT";
+      } else if (!isConnected(active, links, vip)) {
+        name = "FAULT"; // kube-vip does not notice, and renews its Lease over another network
       }
       VrrpState before = states.get(vip.address());
       next.put(
@@ -112,6 +114,14 @@ public final class KubeVipWatch {
       }
     }
     return actions;
+  }
+
+  /** Whether the interface has a carrier, and an address of the node itself. */
+  private static boolean isConnected(KeepalivedText active, List<Link> links, Vip vip) {
+    List<String> virtual = active.instances().stream().map(Vip::cidr).toList();
+    return links.stream()
+        .filter(link -> link.name().equals(vip.nic()) && link.up())
+        .anyMatch(link -> !virtual.containsAll(link.addresses()));
   }
 
   private boolean works(KeepalivedText active, Vip vip) {

@@ -15,18 +15,18 @@ public final class Refusals {
   /**
    * The text belongs to another node. A new machine may have the name of an old one, or may not
    * have its address yet. Nobody would hear it, it would hear nobody, and it would take the virtual
-   * IP.
+   * IP. One of its addresses is proof enough: the network of another one may be down, and {@link
+   * SourceLoss} keeps keepalived from using that one.
    */
   public static Optional<String> foreign(KeepalivedText candidate, String node, List<Link> links) {
     if (!candidate.node().equals(node)) {
       return Optional.of("first line does not name node " + node);
     }
-    return candidate.vrrp().stream()
-        .map(Vrrp::source)
-        .filter(source -> !source.isEmpty())
-        .filter(source -> links.stream().noneMatch(link -> link.has(source)))
-        .findFirst()
-        .map(source -> source + " is no address of this node");
+    List<String> sources =
+        candidate.vrrp().stream().map(Vrrp::source).filter(source -> !source.isEmpty()).toList();
+    return links.stream().anyMatch(link -> sources.stream().anyMatch(link::has))
+        ? Optional.empty()
+        : sources.stream().findFirst().map(source -> source + " is no address of this node");
   }
 
   /** The reason in the output of {@code keepalived --config-test}. */

@@ -146,6 +146,8 @@ public final class KeepalivedRenderer {
           // This only makes keepalived log that it was delayed, which can explain an unexpected
           // move. Its real-time priority comes from the entrypoint.
           file.line(word("min_auto_priority_delay"), whole(timing.lateMillis() * 1000L));
+          // Otherwise keepalived ends if the interface of any one address does not exist.
+          file.line(word("dynamic_interfaces"));
           file.line(word("vrrp_version 3"));
           file.line(word("vrrp_garp_master_delay 1"));
           file.line(word("vrrp_garp_master_repeat 3"));

@@ -38,8 +38,9 @@ final class Refusal {
       return "; make room there, and it goes on by itself.";
     }
     return refused.contains(NOT_ITS_ADDRESS)
-        ? "; Node %s names it as InternalIP: correct the kubelet's --node-ip, and it goes on by itself."
-            .formatted(node)
+        ? "; give node %s this address again, or correct its kubelet's --node-ip if the Node names it"
+                .formatted(node)
+            + " as InternalIP, and it goes on by itself."
         : "; report this text.";
   }
 }

@@ -89,6 +89,20 @@ class AddressWaitTest {
   }
 
   @Test
+  void secondNetworkOnWhichNobodyAnswersDoesNotKeepKeepalivedWaiting() throws IOException {
+    // Given
+    String second =
+        TEXT.substring(TEXT.indexOf("vrrp_instance"))
+            .replace("192.0.2.", "198.51.100.")
+            .replace("eth0", "eth1");
+    Files.writeString(run.resolve("keepalived.conf"), TEXT + second);
+
+    // Then
+    assertThat(wait.look()).isFalse();
+    assertThat(run.resolve("free")).exists();
+  }
+
+  @Test
   void keepalivedStartsAsBackupWhenAnotherNodeSpeaksVrrp() {
     // Given
     node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:12"));

@@ -65,6 +65,30 @@ class HolderCheckTest {
     assertThat(check.unheard(BACKUP)).isEmpty();
   }
 
+  /** The holder answers through a router of the first network. */
+  @Test
+  void addressOnMissingNetworkIsNotChecked() {
+    // Given
+    node.answers.put("198.51.100.100:9443/whoami", "HTTP/1.1 200 OK\r\n\r\ncp-2 3\n");
+    var second =
+        new Vrrp("198.51.100.100", "eth1", "198.51.100.11", 52, 170, 100, List.of("198.51.100.12"));
+
+    // Then
+    assertThat(check.unheard(second)).isEmpty();
+    assertThat(node.millis()).isZero();
+  }
+
+  @Test
+  void addressesShareTheTimeOfWaiting() {
+    // Given
+    assertThat(check.unheard(BACKUP, 0)).isEmpty();
+    long first = node.millis();
+
+    // Then
+    assertThat(check.unheard(BACKUP, 0)).isEmpty();
+    assertThat(node.millis()).isEqualTo(first);
+  }
+
   @Test
   void singleNodeDoesNotWait() {
     assertThat(check.unheard(new Vrrp("192.0.2.100", "eth0", "", 51, 85, 100, List.of())))

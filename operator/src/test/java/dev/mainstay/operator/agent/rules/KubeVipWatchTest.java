@@ -46,6 +46,25 @@ class KubeVipWatchTest {
     assertThat(watch.states().get(ADDRESS).name()).isEqualTo(state);
   }
 
+  @ParameterizedTest(name = "{0}, up: {1}, with {2}")
+  @CsvSource({
+    "eth0, true, 192.0.2.11/32 192.0.2.100/32, MASTER",
+    "eth0, false, 192.0.2.11/24 192.0.2.100/32, FAULT",
+    "eth0, false, 192.0.2.11/24, FAULT",
+    "eth0, true, 192.0.2.100/32, FAULT",
+    "eth1, true, 198.51.100.11/24, FAULT"
+  })
+  void nodeWithoutTheNetworkIsInFault(String nic, boolean up, String addresses, String state) {
+    // Given
+    var link = new Link(nic, up, false, null, List.of(addresses.split(" ", -1)));
+
+    // When
+    watch.look(KeepalivedText.parse(TEXT), List.of(link), 0, n -> true, Optional::empty, "now");
+
+    // Then
+    assertThat(watch.states().get(ADDRESS).name()).isEqualTo(state);
+  }
+
   /** Until another node can have the Lease, this one is the only one that serves the address. */
   @Test
   void addressOfSilentKubeVipIsRemovedWhenAnotherNodeCanHaveTheLease() {

@@ -36,6 +36,33 @@ class RefusalsTest {
     assertThat(said).isEqualTo(refusal);
   }
 
+  @ParameterizedTest(name = "{0} and {1}: {2}")
+  @CsvSource({
+    "192.0.2.11, 198.51.100.11, ''",
+    "198.51.100.11, 192.0.2.11, ''",
+    "192.0.2.99, 198.51.100.11, 192.0.2.99 is no address of this node"
+  })
+  void oneOwnAddressIsEnoughWithTwoNetworks(String first, String second, String refusal) {
+    // Given
+    String text =
+        """
+        # mainstay endpoint=main node=cp-1 generation=1
+        vrrp_instance 192.0.2.100 {
+            unicast_src_ip %s
+        }
+        vrrp_instance 198.51.100.100 {
+            unicast_src_ip %s
+        }
+        """
+            .formatted(first, second);
+
+    // When
+    String said = Refusals.foreign(KeepalivedText.parse(text), "cp-1", LINKS).orElse("");
+
+    // Then
+    assertThat(said).isEqualTo(refusal);
+  }
+
   @Test
   void complaintIsTheFirstLineThatNamesProblem() {
     assertThat(

@@ -1,0 +1,112 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedRenderer;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.endpoint.plan.Timing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real agents and keepalived on three nodes whose second network fails in several ways. */
+class TwoNetworksInNamespacesTest {
+  private static final String FIRST_SERVED = "192.0.2.100: BACKUP BACKUP MASTER 1";
+  private static final String SECOND_SERVED = "198.51.100.100: BACKUP BACKUP MASTER 1";
+
+  /** Slower than the default, so that a busy machine moves nothing. */
+  private static final Timing TIMING = new Timing(300);
+
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void image() {
+    DataPlaneImage.assumeThere();
+  }
+
+  /** cp-1 has no such interface, cp-2 has no address on it, and cp-3 has no carrier. */
+  @Test
+  void firstAddressStartsWithoutTheSecondNetworkAndTheSecondFollowsIt() throws IOException {
+    // When
+    List<String> seen =
+        run(
+            """
+            plug 2 3
+            ip -n cp-2 addr flush dev eth1
+            ip link set second3 down
+            boot 1 2 3
+            served $FIRST
+            settles $SECOND "FAULT FAULT FAULT 0"
+            plug 1
+            ip -n cp-2 addr add 198.51.100.12/24 dev eth1
+            ip link set second3 up
+            served $SECOND
+            """);
+
+    // Then
+    assertThat(seen)
+        .containsExactly(FIRST_SERVED, "198.51.100.100: FAULT FAULT FAULT 0", SECOND_SERVED);
+  }
+
+  /** netplan and NetworkManager do this to a VLAN or a bond whose settings have changed. */
+  @Test
+  void interfaceThatIsDeletedAndMadeAgainEndsWithOneHolder() throws IOException {
+    // When
+    List<String> seen =
+        run(
+            """
+            plug 1 2 3
+            boot 1 2 3
+            served $SECOND
+            account
+            ip link del second1
+            settles $SECOND "BACKUP FAULT MASTER 1"
+            plug 1
+            served $SECOND
+            for n in 1 2 3; do ip link del "second$n"; plug "$n"; done
+            served $SECOND
+            """);
+
+    // Then
+    assertThat(seen)
+        .as("the first address never moves")
+        .containsExactly(
+            SECOND_SERVED, "198.51.100.100: BACKUP FAULT MASTER 1", SECOND_SERVED, SECOND_SERVED);
+  }
+
+  private List<String> run(String script) throws IOException {
+    var plan =
+        new EndpointPlan(
+            "main",
+            Specs.with("port: 8443"),
+            0,
+            List.of(),
+            List.of(instance("192.0.2.", "eth0", 51), instance("198.51.100.", "eth1", 52)),
+            new Allocation(0, Map.of()));
+    for (String node : plan.candidates()) {
+      Files.writeString(
+          directory.resolve(node + ".both"), KeepalivedRenderer.render(plan, node, 1, TIMING));
+    }
+    return DataPlaneImage.nodes(
+        directory, "three-nodes", ". /check/nodes.sh\n. /check/networks.sh\n" + script);
+  }
+
+  private static Instance instance(String subnet, String nic, int routerId) {
+    return new Instance(
+        subnet + 100,
+        routerId,
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(i -> new Candidate("cp-" + i, nic, subnet + (10 + i), 339 - 85 * i, false))
+            .toList());
+  }
+}
