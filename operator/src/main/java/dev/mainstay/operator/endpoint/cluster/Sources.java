@@ -9,7 +9,9 @@ import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -69,9 +71,18 @@ public final class Sources {
   /** Node addresses of the operator's replicas. */
   Set<String> replicaAddresses() {
     return pods.list(p -> "operator".equals(p.getMetadata().getLabels().get(Labels.COMPONENT)))
-        .map(p -> p.getStatus() == null ? null : p.getStatus().getHostIP())
-        .filter(a -> a != null)
+        .flatMap(p -> Stream.ofNullable(p.getStatus()))
+        .flatMap(status -> hostAddress(status).stream())
         .collect(Collectors.toSet());
+  }
+
+  /** Replicas know each other by IPv4, also where IPv6 is the first family. */
+  static Optional<String> hostAddress(PodStatus status) {
+    return status.getHostIPs().stream()
+        .map(HostIP::getIp)
+        .filter(address -> !address.contains(":"))
+        .findFirst()
+        .or(() -> Optional.ofNullable(status.getHostIP()));
   }
 
   /** The API servers' port, if an endpoint has stored it. */

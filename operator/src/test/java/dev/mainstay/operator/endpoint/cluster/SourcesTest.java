@@ -8,6 +8,8 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
+import io.fabric8.kubernetes.api.model.HostIP;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -30,6 +32,19 @@ class SourcesTest {
         ControlPlaneEndpoint endpoint, Context<ControlPlaneEndpoint> context) {
       return UpdateControl.noUpdate();
     }
+  }
+
+  @Test
+  void replicaIsKnownByItsIpv4AddressWhereIpv6IsTheFirstFamily() {
+    // Given
+    var status =
+        new PodStatusBuilder()
+            .withHostIP("fd00::11")
+            .withHostIPs(new HostIP("fd00::11"), new HostIP("192.0.2.11"))
+            .build();
+
+    // Then
+    assertThat(Sources.hostAddress(status)).contains("192.0.2.11");
   }
 
   /**
