@@ -26,6 +26,7 @@ import dev.mainstay.operator.endpoint.facts.Reminders;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
+import dev.mainstay.operator.endpoint.gate.EditPolicy;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
 import dev.mainstay.operator.endpoint.gate.LastBackend;
 import dev.mainstay.operator.endpoint.gate.PortPolicy;
@@ -206,7 +207,9 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private Verdict verdict(Snapshot seen, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
-            // This check comes first: waiting for agents starts them, and they need ports.
+            // Other checks may object to a mistaken edit, too, but would not name the cause.
+            EditPolicy.mayApply(seen),
+            // This check comes early: waiting for agents starts them, and they need ports.
             seen.numbers(),
             service.mayDropAddresses(),
             AddressConflicts.noKubeletTookOurs(seen),

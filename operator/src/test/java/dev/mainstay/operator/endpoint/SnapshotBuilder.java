@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Shrink;
@@ -56,6 +57,7 @@ public final class SnapshotBuilder {
   private List<String> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
   private Set<String> served = Set.of();
+  private DataPlanes planes = DataPlanes.NONE;
   private Set<String> missing = Set.of();
   private Allocation allocation = new Allocation(0, Map.of());
   private Leftovers leftovers = new Leftovers("mainstay-system", Map.of());
@@ -146,6 +148,27 @@ public final class SnapshotBuilder {
   /** Virtual IPs that the endpoint serves already. */
   public SnapshotBuilder served(String... virtualIps) {
     served = Set.of(virtualIps);
+    return this;
+  }
+
+  public SnapshotBuilder planes(DataPlanes running) {
+    planes = running;
+    return this;
+  }
+
+  public SnapshotBuilder annotation(String key, String value) {
+    endpoint.getMetadata().getAnnotations().put(key, value);
+    return this;
+  }
+
+  /** A node that is Ready, and selected if the spec matches these labels. */
+  public SnapshotBuilder labelled(String name, Map<String, String> labels) {
+    var node = new Node(name, labels, Optional.empty(), List.of(), List.of(), false, true);
+    if (node.matches(endpoint.getSpec().nodeLabels())) {
+      nodes.put(name, node);
+    } else {
+      others.add(node);
+    }
     return this;
   }
 
@@ -244,6 +267,7 @@ public final class SnapshotBuilder {
         configMaps,
         Map.of(),
         served,
+        planes,
         allocation,
         new Verdict.Allow(),
         Set.of(),

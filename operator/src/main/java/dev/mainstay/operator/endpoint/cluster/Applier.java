@@ -158,6 +158,8 @@ public final class Applier {
    * added. Empty if somebody changed it.
    */
   private Optional<ConfigMap> replaced(Snapshot snapshot, ConfigMap vip) {
+    int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
+    vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
     ConfigMap read = snapshot.configMaps().get(vip.getMetadata().getName());
     if (read != null) {
       vip.getMetadata().setResourceVersion(read.getMetadata().getResourceVersion());

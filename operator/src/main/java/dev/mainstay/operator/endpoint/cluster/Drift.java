@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
@@ -36,7 +37,8 @@ public final class Drift {
 
   /**
    * Components whose DaemonSet somebody changed, whose configuration is gone, or that do not know
-   * yet which nodes keep their pods. A DaemonSet that does not exist is not damaged.
+   * yet which nodes are selected or keep their pods. A DaemonSet that does not exist is not
+   * damaged.
    */
   public Set<Component> damaged(Snapshot seen, Map<Component, Workload> wanted, Memory memory) {
     Set<Component> damaged = new TreeSet<>();
@@ -56,6 +58,7 @@ public final class Drift {
   private boolean differs(DaemonSet wanted, DaemonSet live, Memory memory) {
     return !Objects.equals(
             Labels.annotation(live, Labels.SEATED), Labels.annotation(wanted, Labels.SEATED))
+        || !RunningConfig.nodeLabels(live).equals(RunningConfig.nodeLabels(wanted))
         || changed(wanted, live, memory);
   }
 

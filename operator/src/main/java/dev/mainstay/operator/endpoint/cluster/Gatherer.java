@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Memory;
@@ -128,7 +129,10 @@ public final class Gatherer {
                     addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
                     endpoint.getSpec().port(),
                     numbers.portsToTry()));
-    Allocation previous = numbers.allocation(found.listening());
+    DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
+    Allocation previous =
+        RunningConfigs.inUse(
+            numbers.allocation(found.listening()), planes, endpoint, !pods.isEmpty());
     return new Snapshot(
         endpoint,
         now,
@@ -140,6 +144,7 @@ public final class Gatherer {
         configMaps,
         written,
         served,
+        planes,
         previous,
         numbers.mayBeGiven(addresses, found.listening()),
         numbers.foreignRouterIds(),
@@ -250,7 +255,7 @@ public final class Gatherer {
     return byNode;
   }
 
-  private static boolean labelled(HasMetadata child, String endpoint) {
+  static boolean labelled(HasMetadata child, String endpoint) {
     return endpoint.equals(child.getMetadata().getLabels().get(Labels.ENDPOINT));
   }
 }

@@ -169,8 +169,10 @@ public final class Remover {
 
   /** Virtual IPs that stay on their node, because the cluster would lose its API without them. */
   private static Set<String> kept(Snapshot seen) {
-    return ClusterUse.named(
-        seen.addresses(), seen.cluster().servers(), seen.surroundings().resolved());
+    // An edit that was held back has removed an address from the spec only.
+    Set<String> addresses = new TreeSet<>(seen.addresses());
+    addresses.addAll(seen.planes().own().addresses());
+    return ClusterUse.named(addresses, seen.cluster().servers(), seen.surroundings().resolved());
   }
 
   private void release(Snapshot seen, Memory memory, Set<String> unconfirmed) {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.cluster;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.gate.EditPolicy;
 import dev.mainstay.operator.endpoint.service.Destination;
 import dev.mainstay.operator.endpoint.service.KeptPort;
 import dev.mainstay.operator.endpoint.service.ServiceObjects;
@@ -14,6 +15,7 @@ import dev.mainstay.operator.endpoint.service.ServiceWrite;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -58,10 +60,17 @@ public final class ServiceKeeper {
    */
   public ServiceOutcome step(Snapshot seen, boolean removing) {
     Optional<Condition> before = condition(seen);
-    if (!seen.spec().servesKubernetesService()
-        && !seen.configMaps().containsKey(KeptPort.CONFIG_MAP)
-        && has(before, EndpointReason.NOT_REQUESTED)) {
+    boolean used =
+        seen.spec().servesKubernetesService() || seen.configMaps().containsKey(KeptPort.CONFIG_MAP);
+    if (!used && has(before, EndpointReason.NOT_REQUESTED)) {
       return ServiceOutcome.OFF;
+    }
+    if (used && !removing && isAhead(seen)) {
+      return new ServiceOutcome(
+          Line.unknown(
+              "Service default/kubernetes is left as it is until the data plane has the addresses"
+                  + " and the port of the spec."),
+          false);
     }
     String oldest = sources.oldestWithService().orElse(seen.name());
     ServiceWish wish = ServiceWish.of(seen, removing, oldest, operatorPort);
@@ -79,6 +88,12 @@ public final class ServiceKeeper {
       }
       throw e;
     }
+  }
+
+  /** Whether the spec would send pods to an address or a port that is not served. */
+  private static boolean isAhead(Snapshot seen) {
+    return !(EditPolicy.mayApply(seen) instanceof Verdict.Allow)
+        || seen.planes().own().ports().stream().anyMatch(port -> port != seen.spec().port());
   }
 
   private synchronized ServiceOutcome step(

@@ -53,6 +53,9 @@ public final class Memory {
   /** Names of kube-vip pods that were seen while their network was down. */
   public final Set<String> offline = new HashSet<>();
 
+  /** Virtual IPs that no node has or could take. */
+  public final Stopwatch<String> idle;
+
   /** Nodes that stopped announcing an address. Used only with BGP. */
   public final Withdrawals withdrawals = new Withdrawals();
 
@@ -85,6 +88,7 @@ public final class Memory {
     this.ready = new Stopwatch<>(nanos);
     this.leaving = new Stopwatch<>(nanos);
     this.stranded = new Stopwatch<>(nanos);
+    this.idle = new Stopwatch<>(nanos);
     this.ending = new Stopwatch<>(nanos);
   }
 

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param writtenVrrp by node, the keepalived.conf that the ConfigMap has for it
  * @param served virtual IPs that this endpoint serves already, also if an earlier resource of the
  *     same name began it
+ * @param planes what runs, which may differ from the spec
  * @param allocation what the endpoint was given before; its slot is -1 if none is free
  * @param numbers whether it has ports and router ids, or may be given them
  * @param foreignRouterIds router ids of other endpoints
@@ -63,6 +64,7 @@ public record Snapshot(
     Map<String, ConfigMap> configMaps,
     Map<String, String> writtenVrrp,
     Set<String> served,
+    DataPlanes planes,
     Allocation allocation,
     Verdict numbers,
     Set<Integer> foreignRouterIds,

@@ -1,7 +1,9 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.AddressProbe;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -119,13 +121,48 @@ public final class AddressConflicts {
     Set<String> managed = new TreeSet<>(nodes);
     managed.retainAll(seen.former().keepalived());
     return managed.isEmpty()
-        ? new Allow()
+        ? noUnknownKubeVip(seen, address)
         : new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
                     + " Mainstay's manages it. Stop that on all nodes, on %3$s last: systemctl disable"
                     + " --now keepalived. Mainstay then takes the address by itself.")
                 .formatted(seen.name(), field(seen, address), String.join(", ", managed)));
+  }
+
+  /**
+   * The operator may read only the default Lease of kube-vip. Another kube-vip is known by its
+   * port, but so is one that serves only Services, and only the user can tell them apart.
+   */
+  private static Verdict noUnknownKubeVip(Snapshot seen, String address) {
+    Consent consent = Consent.of(seen, Labels.ADOPT);
+    if (seen.former().kubeVip() != null || consent.covers(address)) {
+      return new Allow();
+    }
+    return seen.nodeFacts().stream()
+        .filter(node -> seen.former().of(address).contains(node.name()))
+        .filter(
+            node ->
+                node.agent().stream()
+                    .anyMatch(agent -> agent.listening().contains(FormerOwners.KUBE_VIP_PORT)))
+        .findFirst()
+        .<Verdict>map(
+            node ->
+                new Reject(
+                    EndpointReason.ADDRESS_IN_USE,
+                    ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a program listens on"
+                            + " kube-vip's port %4$d, and Lease kube-system/plndr-cp-lock does not"
+                            + " name that node. If a kube-vip with another Lease manages the"
+                            + " address, stop it on all nodes, on %3$s last, and add the address"
+                            + " there at once with ip address add; Mainstay then takes it over. If"
+                            + " no kube-vip manages it: %5$s")
+                        .formatted(
+                            seen.name(),
+                            field(seen, address),
+                            node.name(),
+                            FormerOwners.KUBE_VIP_PORT,
+                            consent.command(address))))
+        .orElse(new Allow());
   }
 
   /** A keepalived that waits for another program has no state yet. */
@@ -140,7 +177,7 @@ public final class AddressConflicts {
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
                 .formatted(seen.name(), field(seen, address), deleted)
-            + " behind. Name this resource %s, and it takes that over without a break; or remove it: %s"
+            + " behind. Delete this resource and create it with the name %s, and it takes that over without a break; or remove it: %s"
                 .formatted(deleted, seen.leftovers().removal(List.of(deleted))));
   }
 

@@ -12,6 +12,7 @@ import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Checks whether a virtual IP is free in this cluster: no other resource, node, pod or Service may
@@ -31,6 +32,25 @@ final class AddressPolicy {
                     "%s: %s already belongs to ControlPlaneEndpoint %s. Choose another"
                             .formatted(subject(seen), address(seen, vip), other.name())
                         + " address, or delete one of the two."))
+        .orElseGet(() -> isServedByNoOther(seen, vip));
+  }
+
+  /** Another resource serves an address that its spec has lost while that edit is held back. */
+  private static Verdict isServedByNoOther(Snapshot seen, VirtualIP vip) {
+    return seen.planes().others().entrySet().stream()
+        .filter(other -> !seen.served().contains(vip.address()))
+        .filter(
+            other -> other.getValue().addresses().stream().anyMatch(a -> a.equals(vip.address())))
+        .map(Map.Entry::getKey)
+        .filter(other -> !seen.leftovers().names().contains(other))
+        .findFirst()
+        .<Verdict>map(
+            other ->
+                new Reject(
+                    EndpointReason.ADDRESS_TAKEN,
+                    ("%s: %s is still served by ControlPlaneEndpoint %s. Choose another address, or"
+                            + " see in the conditions of %3$s why it has not removed it.")
+                        .formatted(subject(seen), address(seen, vip), other)))
         .orElse(new Allow());
   }
 

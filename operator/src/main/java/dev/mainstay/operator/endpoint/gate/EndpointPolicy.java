@@ -33,7 +33,6 @@ public final class EndpointPolicy {
     verdicts.add(NodePolicy.nodesAreComplete(seen));
     verdicts.add(NodePolicy.nodesAreSelected(seen));
     verdicts.add(PortPolicy.isOurs(seen));
-    verdicts.add(Inheritance.mayTakeOver(seen));
     for (VirtualIP vip : seen.spec().virtualIPs()) {
       verdicts.add(AddressPolicy.belongsToThisResource(seen, vip));
       verdicts.add(AddressPolicy.isNoNodesAddress(seen, vip));

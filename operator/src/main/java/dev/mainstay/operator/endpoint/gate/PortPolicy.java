@@ -8,34 +8,63 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Are the ports that the load balancers need free on all nodes? */
 public final class PortPolicy {
   private PortPolicy() {}
 
+  /** Load balancers that run keep their port. Otherwise the older resource gets it. */
   static Verdict isOurs(Snapshot seen) {
-    return seen.cluster().older().stream()
-        .filter(other -> needsPort(seen))
-        .filter(other -> other.spec().port() == seen.spec().port())
+    int port = seen.spec().port();
+    if (!needsPort(seen) || seen.planes().own().ports().contains(port)) {
+      return new Allow();
+    }
+    return Stream.concat(
+            seen.planes().others().entrySet().stream()
+                .filter(other -> other.getValue().ports().contains(port))
+                // A resource that wants its address, too, is told how to take it over.
+                .filter(
+                    other ->
+                        seen.addresses().stream().noneMatch(a -> leftBy(seen, a, other.getKey())))
+                .map(Map.Entry::getKey),
+            seen.cluster().older().stream()
+                .filter(other -> other.spec().port() == port)
+                .map(Snapshot.Other::name))
         .findFirst()
-        .<Verdict>map(
-            other ->
-                new Reject(
-                    EndpointReason.PORT_TAKEN,
-                    "%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would"
-                            .formatted(
-                                EndpointPolicy.subject(seen), seen.spec().port(), other.name())
-                        + " share it silently. Choose another port, or add the address to %s."
-                            .formatted(other.name())))
+        .map(other -> taken(seen, other))
         .orElse(new Allow());
   }
 
+  private static boolean leftBy(Snapshot seen, String address, String deleted) {
+    return address != null && seen.leftovers().owner(address).filter(deleted::equals).isPresent();
+  }
+
+  private static Verdict taken(Snapshot seen, String other) {
+    return new Reject(
+        EndpointReason.PORT_TAKEN,
+        ("%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would share it"
+                + " silently. Choose another port, or %s")
+            .formatted(
+                EndpointPolicy.subject(seen),
+                seen.spec().port(),
+                other,
+                seen.leftovers().names().contains(other)
+                    ? "remove what that deleted resource left behind: "
+                        + seen.leftovers().removal(List.of(other))
+                    : "add the address to %s.".formatted(other)));
+  }
+
   static Verdict isFree(Snapshot seen) {
-    Set<String> balanced = balancedNodes(seen);
+    Set<String> balanced =
+        seen.planes().own().hasOtherPortThan(seen.spec().port()) ? Set.of() : balancedNodes(seen);
     for (NodeFacts node : seen.nodeFacts()) {
       Optional<NodeFacts.AgentFacts> agent = node.agent();
       if (agent.isPresent()
@@ -46,10 +75,23 @@ public final class PortPolicy {
             EndpointReason.PORT_IN_USE,
             "%s: spec.port %d is in use by another program on node %s. Choose another port, for"
                     .formatted(EndpointPolicy.subject(seen), seen.spec().port(), node.name())
-                + " example 8443, or stop that program.");
+                + " example %d, or stop that program.".formatted(freePort(seen)));
       }
     }
     return new Allow();
+  }
+
+  /** The first port from 8443 on that no node listens on. */
+  private static int freePort(Snapshot seen) {
+    Set<Integer> used =
+        seen.nodeFacts().stream()
+            .flatMap(node -> node.agent().stream())
+            .flatMap(agent -> agent.listening().stream())
+            .collect(Collectors.toSet());
+    return IntStream.range(8443, 9000)
+        .filter(port -> !used.contains(port))
+        .findFirst()
+        .orElse(7443);
   }
 
   /**

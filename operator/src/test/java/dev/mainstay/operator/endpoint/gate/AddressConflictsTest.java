@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.observe.AddressProbe;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.status.Verdict;
 import java.util.Arrays;
 import java.util.List;
@@ -102,6 +103,36 @@ class AddressConflictsTest {
         .contains(expected);
   }
 
+  @ParameterizedTest(name = "{0} listens on 2112, the Lease names {1}, adopt {2}")
+  @CsvSource({
+    "cp-1, ,     '',          Reject AddressInUse",
+    "cp-1, ,     192.0.2.7,   Reject AddressInUse",
+    "cp-1, ,     192.0.2.100, Allow",
+    "cp-1, cp-1, '',          Allow",
+    "cp-2, ,     '',          Allow"
+  })
+  void kubeVipWithAnotherLeaseIsKnownByItsPort(
+      String node, String elected, String adopt, String expected) {
+    // Given
+    var report =
+        new NodeReport(node, List.of(), null, Map.of(), List.of(), List.of(2112), false, null);
+
+    // When
+    Verdict verdict =
+        AddressConflicts.nobodyHasNewOnes(
+            snapshot()
+                .node(node, "192.0.2.11", false)
+                .report(node, report)
+                .annotation(Labels.ADOPT, adopt)
+                .surroundings(found(Map.of(VIP, AddressProbe.Use.by("1"))))
+                .former(
+                    new FormerOwners(Map.of(VIP, Map.of("cp-1", "1")), elected, Set.of(), Set.of()))
+                .build());
+
+    // Then
+    assertThat(text(verdict)).isEqualTo(expected);
+  }
+
   /** A keepalived that runs takes every address of its text at once. */
   @ParameterizedTest
   @CsvSource({"BACKUP, Reject AddressInUse", "INIT, Allow"})
@@ -167,7 +198,7 @@ class AddressConflictsTest {
     assertThat(((Verdict.Reject) verdict).message())
         .contains(
             "deleted ControlPlaneEndpoint old left behind",
-            "Name this resource old",
+            "create it with the name old",
             "kubectl -n mainstay-system delete ds,cm -l 'mainstay.dev/endpoint in (old)'");
   }
 

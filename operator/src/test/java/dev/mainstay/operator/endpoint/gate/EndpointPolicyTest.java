@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.AgentFacts;
@@ -14,6 +16,7 @@ import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -237,6 +240,34 @@ class EndpointPolicyTest {
         .isInstanceOfSatisfying(
             Verdict.Hold.class,
             h -> assertThat(h.reason()).isEqualTo(EndpointReason.WAITING_FOR_AGENTS));
+  }
+
+  /** An older resource asks for port 7443. The data plane {@code other} serves 192.0.2.7:7444. */
+  @ParameterizedTest(name = "{0}:{1}, own load balancers on {2}")
+  @CsvSource({
+    "192.0.2.100, 7443, 7443, Allow",
+    "192.0.2.100, 7444, 8443, already used by ControlPlaneEndpoint other",
+    "192.0.2.100, 9100, 8443, in use by another program",
+    "192.0.2.7,   8443, 8443, still served by ControlPlaneEndpoint other"
+  })
+  void whatRunsCountsMoreThanWhatASpecSays(String address, int port, int own, String expected) {
+    // Given
+    var ours = new RunningConfig(Set.of(), Set.of(own), Optional.empty(), Optional.empty());
+    var other =
+        new RunningConfig(Set.of("192.0.2.7"), Set.of(7444), Optional.empty(), Optional.empty());
+
+    // When
+    Verdict verdict =
+        EndpointPolicy.mayServe(
+            new SnapshotBuilder(spec(address, null, port))
+                .nodes(NODES)
+                .balanced("cp-1", "cp-2", "cp-3")
+                .older("older", spec("192.0.2.200", null, 7443))
+                .planes(new DataPlanes(ours, Set.of(), Set.of(), Map.of("other", other)))
+                .build());
+
+    // Then
+    assertThat(verdict.toString()).contains(expected);
   }
 
   @Test

@@ -1,0 +1,64 @@
+package dev.mainstay.operator.endpoint.gate;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.report.ClusterUse;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Keeps the virtual IPs that the cluster itself uses. Without them nobody could undo the edit. */
+final class ClusterAddresses {
+  private ClusterAddresses() {}
+
+  static Verdict stay(Snapshot seen) {
+    Consent consent = Consent.of(seen, Labels.GIVE_UP);
+    for (String address : new TreeSet<>(seen.planes().given())) {
+      if (seen.addresses().contains(address) || consent.covers(address)) {
+        continue;
+      }
+      Optional<String> use = use(seen, address);
+      if (use.isPresent()) {
+        return new Verdict.Reject(
+            EndpointReason.CLUSTER_NEEDS_ADDRESS,
+            ("%s: spec.virtualIPs no longer has %s, but %s. What runs goes on. Put the address"
+                    + " back until the cluster uses another: docs/existing-cluster.md. To remove it"
+                    + " on purpose, and cut its clients off: %s")
+                .formatted(
+                    EndpointPolicy.subject(seen), address, use.get(), consent.command(address)));
+      }
+    }
+    return new Verdict.Allow();
+  }
+
+  /** Who names the address. A name that does not resolve counts only while the address works. */
+  private static Optional<String> use(Snapshot seen, String address) {
+    Map<String, Set<String>> resolved = seen.surroundings().resolved();
+    Map<String, String> servers = new LinkedHashMap<>();
+    seen.cluster().servers().forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
+    seen.view().kubeletServers().forEach((node, url) -> servers.put("the kubelet of " + node, url));
+    return servers.entrySet().stream()
+        .filter(user -> ClusterUse.addresses(user.getValue(), resolved).contains(address))
+        .map(user -> user.getKey() + " names it")
+        .findFirst()
+        .or(
+            () ->
+                servers.entrySet().stream()
+                    .filter(user -> seen.planes().serving().contains(address))
+                    .filter(user -> !resolved.keySet().containsAll(names(user.getValue())))
+                    .map(
+                        user ->
+                            "%s names %s, which is not resolved and may be that address"
+                                .formatted(user.getKey(), SpecPolicy.quoted(user.getValue())))
+                    .findFirst());
+  }
+
+  private static Set<String> names(String server) {
+    return ClusterUse.names(List.of(new Snapshot.NamedServer("", server)));
+  }
+}

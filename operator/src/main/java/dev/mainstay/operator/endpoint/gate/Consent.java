@@ -1,0 +1,40 @@
+package dev.mainstay.operator.endpoint.gate;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.kube.Labels;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An annotation with which the user overrules a check. It lists values and is no switch, so that a
+ * forgotten one does not let the next mistake through.
+ */
+record Consent(String endpoint, String annotation, List<String> values) {
+  private static final int MOST = 16;
+
+  /** Keeps only words that are safe in the shell, because {@link #command} repeats them. */
+  static Consent of(Snapshot seen, String annotation) {
+    return new Consent(
+        seen.name(),
+        annotation,
+        Stream.ofNullable(Labels.annotation(seen.endpoint(), annotation))
+            .flatMap(text -> Stream.of(text.split("[,\\s]+", -1)))
+            .filter(word -> word.matches("[A-Za-z0-9._=-]{1,32}"))
+            .toList());
+  }
+
+  boolean covers(String value) {
+    return values.contains(value);
+  }
+
+  /** The command that adds this value. It keeps the others, because one edit may need several. */
+  String command(String value) {
+    return "kubectl annotate cpep %s %s=%s --overwrite"
+        .formatted(
+            endpoint,
+            annotation,
+            Stream.concat(values.stream().limit(MOST), Stream.of(value))
+                .collect(Collectors.joining(",")));
+  }
+}

@@ -1,0 +1,199 @@
+package dev.mainstay.operator.endpoint.gate;
+
+import dev.mainstay.api.v1alpha1.VirtualIP;
+import dev.mainstay.operator.endpoint.facts.RunningConfig;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
+import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds back edits that would cut clients off. It compares the spec with the data plane, so a new
+ * resource that takes over an orphaned one counts as an edit, too. Pure.
+ */
+public final class EditPolicy {
+  private static final String SECOND_RESOURCE =
+      "move the clients to a second ControlPlaneEndpoint with an address of its own.";
+
+  private EditPolicy() {}
+
+  /** Reject if the spec differs from what is served in a way that clients would notice. */
+  public static Verdict mayApply(Snapshot seen) {
+    if (seen.planes().serving().isEmpty()) {
+      return ClusterAddresses.stay(seen);
+    }
+    return Verdict.strictest(
+        Stream.of(
+                Stream.of(ClusterAddresses.stay(seen)),
+                routing(seen).stream(),
+                routerId(seen).stream(),
+                nodes(seen).stream(),
+                port(seen).stream(),
+                seen.spec().virtualIPs().stream().flatMap(vip -> nic(seen, vip).stream()))
+            .flatMap(verdicts -> verdicts)
+            .toList());
+  }
+
+  /** With BGP the addresses are on other networks, so the nodes cannot change from or to it. */
+  private static Optional<Verdict> routing(Snapshot seen) {
+    boolean routed = seen.spec().routed();
+    return seen.planes().serving().stream()
+        .flatMap(address -> seats(seen, address).values().stream())
+        .filter(seat -> seat.iface().equals(Placement.LOOPBACK) != routed)
+        .findFirst()
+        .map(
+            seat ->
+                held(
+                    seen,
+                    "spec.provider and spec.kubeVip.bgp ask for %s, but the data plane serves %s %s"
+                        .formatted(
+                            routed ? "BGP" : "no BGP",
+                            served(seen),
+                            routed ? "without it" : "with it"),
+                    SECOND_RESOURCE));
+  }
+
+  private static Optional<Verdict> routerId(Snapshot seen) {
+    int wanted = seen.spec().haproxyKeepalived().virtualRouterId();
+    return own(seen)
+        .firstRouterId()
+        .filter(id -> id != wanted)
+        .map(
+            id ->
+                held(
+                    seen,
+                    ("spec.haproxyKeepalived.virtualRouterId is %d, but %s is served with %d, and"
+                            + " nodes with different ids would all take the address")
+                        .formatted(wanted, served(seen), id),
+                    SECOND_RESOURCE));
+  }
+
+  /** A control-plane node that joins does no harm. Labels make nodes leave one at a time. */
+  private static Optional<Verdict> nodes(Snapshot seen) {
+    Map<String, String> wanted = seen.spec().nodeLabels();
+    Map<String, String> before = own(seen).nodeLabels().orElse(wanted);
+    String affected =
+        seen.cluster().nodes().stream()
+            .filter(node -> node.matches(before) != node.matches(wanted))
+            .filter(
+                node ->
+                    seen.allocation().seats(node.name())
+                        ? node.matches(before)
+                        : node.matches(wanted) && !node.matches(Map.of()))
+            .map(Node::name)
+            .sorted()
+            .limit(10)
+            .collect(Collectors.joining(", "));
+    return affected.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            held(
+                seen,
+                "spec.nodeSelector is %s, but %s is served with %s, so Node %s would leave or join"
+                    .formatted(
+                        Node.selectorText(wanted),
+                        served(seen),
+                        Node.selectorText(before),
+                        affected),
+                "label the nodes so that both selectors match the same ones."));
+  }
+
+  private static Optional<Verdict> port(Snapshot seen) {
+    int wanted = seen.spec().port();
+    return own(seen).ports().stream()
+        .filter(port -> own(seen).hasOtherPortThan(wanted))
+        .sorted()
+        .findFirst()
+        .flatMap(
+            port ->
+                unlessGivenUp(
+                    seen,
+                    "port=" + port,
+                    "spec.port is %d, but %s is served on port %d, which its clients would lose"
+                        .formatted(wanted, served(seen), port)));
+  }
+
+  private static Optional<Verdict> nic(Snapshot seen, VirtualIP vip) {
+    if (seen.spec().routed() || !seen.planes().serving().contains(vip.address())) {
+      return Optional.empty();
+    }
+    Map<String, Seat> seats = seats(seen, vip.address());
+    List<NodeFacts> nodes =
+        seen.nodeFacts().stream()
+            .filter(node -> node.agent().isPresent() && seats.containsKey(node.name()))
+            .toList();
+    List<String> left =
+        nodes.stream()
+            .flatMap(
+                node ->
+                    Stream.ofNullable(seats.get(node.name()))
+                        .filter(seat -> leaves(node, vip, seat)))
+            .map(Seat::iface)
+            .toList();
+    // Without a name in the spec, the address also follows a change on one node. That is no edit.
+    if (left.isEmpty() || (vip.iface() == null && left.size() < nodes.size())) {
+      return Optional.empty();
+    }
+    return unlessGivenUp(
+        seen,
+        "interface=" + left.getFirst(),
+        "%s is %s, but %s is served on %s, and would be away while it moves"
+            .formatted(
+                EndpointPolicy.field(seen, vip, "interface"),
+                vip.iface() == null ? "not set" : SpecPolicy.quoted(vip.iface()),
+                vip.address(),
+                left.getFirst()));
+  }
+
+  /** Whether the spec takes the address from an interface that could go on serving it. */
+  private static boolean leaves(NodeFacts node, VirtualIP vip, Seat seat) {
+    if (vip.iface() != null) {
+      return !vip.iface().equals(seat.iface());
+    }
+    boolean intact =
+        node.agent().stream()
+            .flatMap(agent -> agent.interfaces().stream())
+            .filter(nic -> nic.name().equals(seat.iface()))
+            .flatMap(nic -> nic.addresses().stream())
+            .anyMatch(cidr -> cidr.startsWith(seat.source() + "/"));
+    return intact
+        && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
+  }
+
+  private static Map<String, Seat> seats(Snapshot seen, String address) {
+    var instance = seen.allocation().instances().get(address);
+    return instance == null ? Map.of() : instance.seats();
+  }
+
+  private static Optional<Verdict> unlessGivenUp(Snapshot seen, String value, String cause) {
+    Consent consent = Consent.of(seen, Labels.GIVE_UP);
+    return consent.covers(value)
+        ? Optional.empty()
+        : Optional.of(held(seen, cause, consent.command(value)));
+  }
+
+  private static Verdict held(Snapshot seen, String cause, String onPurpose) {
+    return new Verdict.Reject(
+        EndpointReason.CHANGE_WOULD_INTERRUPT,
+        "%s: %s. What runs goes on. Set the field back. To change it on purpose: %s"
+            .formatted(EndpointPolicy.subject(seen), cause, onPurpose));
+  }
+
+  private static RunningConfig own(Snapshot seen) {
+    return seen.planes().own();
+  }
+
+  private static String served(Snapshot seen) {
+    return String.join(", ", new TreeSet<>(seen.planes().serving()));
+  }
+}
