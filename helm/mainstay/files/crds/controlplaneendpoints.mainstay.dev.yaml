@@ -100,17 +100,20 @@ spec:
                         pattern: "^[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*)*(:[A-Za-z0-9_][A-Za-z0-9._-]{0,127}|(:[A-Za-z0-9_][A-Za-z0-9._-]{0,127})?@sha256:[0-9a-f]{64})$"
                         type: string
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .haproxy
+                      message: "the image has no tag or digest, or it is a URL. Write it as registry/name:tag."
+                      rule: "!has(self.haproxy) || self.haproxy.matches('^[^/]*(/[^/]+)*:[^/]+$')"
+                    - fieldPath: .keepalived
+                      message: "the image has no tag or digest, or it is a URL. Write it as registry/name:tag."
+                      rule: "!has(self.keepalived) || self.keepalived.matches('^[^/]*(/[^/]+)*:[^/]+$')"
                   virtualRouterId:
                     default: 51
-                    description: VRRP router id of the first virtual IP; further ones get the next free ids. Given once and shown in status. Cannot be changed.
+                    description: VRRP router id of the first virtual IP; further ones get the next free ids. Given once and shown in status. An edit is held back while an address is served.
                     maximum: 255.0
                     minimum: 1.0
                     type: integer
                 type: object
-                x-kubernetes-validations:
-                - fieldPath: .virtualRouterId
-                  message: "spec.haproxyKeepalived.virtualRouterId cannot be changed, nodes with different ids ignore each other and would all take the address. Create another ControlPlaneEndpoint with the id wanted."
-                  rule: self.virtualRouterId == oldSelf.virtualRouterId
               healthCheck:
                 default:
                   path: /readyz
@@ -152,6 +155,10 @@ spec:
                     minimum: 500.0
                     type: integer
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .path
+                  message: "write /readyz, /livez, /healthz or a check below them, such as /readyz/etcd: no host, no query, and no slash at the end."
+                  rule: "!has(self.path) || self.path.matches('^/(readyz|livez|healthz)(/[^/?]+)*$')"
               kubeVip:
                 default:
                   lease:
@@ -161,7 +168,7 @@ spec:
                 description: What only the provider KubeVip knows.
                 properties:
                   bgp:
-                    description: "With this, every node has all virtual IPs and announces them to its routers by BGP. Leases are not used. Cannot be added or removed later."
+                    description: "With this, every node has all virtual IPs and announces them to its routers by BGP. Leases are not used. Adding or removing it is held back while an address is served."
                     properties:
                       asn:
                         description: Number of the autonomous system that the nodes belong to.
@@ -180,7 +187,7 @@ spec:
                           properties:
                             address:
                               description: IPv4 address of the router. It has to listen on port 179.
-                              maxLength: 15
+                              maxLength: 253
                               minLength: 7
                               pattern: "^[0-9.]+$"
                               type: string
@@ -205,8 +212,11 @@ spec:
                           type: object
                           x-kubernetes-validations:
                           - fieldPath: .address
-                            message: the address of a BGP peer is no IPv4 address. Set that of the router.
+                            messageExpression: "'the address of a BGP peer is no IPv4 address: ' + (self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'set that of the router.')"
                             rule: isIP(self.address) && ip(self.address).family() == 4
+                          - fieldPath: .passwordSecret
+                            message: write the name of the Secret alone. It has to be in the namespace of the operator.
+                            rule: '!has(self.passwordSecret) || !self.passwordSecret.contains(''/'')'
                         maxItems: 8
                         minItems: 1
                         type: array
@@ -251,10 +261,6 @@ spec:
                       message: "spec.kubeVip.lease.retryPeriodSeconds must be less than renewDeadlineSeconds divided by 1.2, or no attempt to renew could be repeated. Set for example 2 and 10."
                       rule: self.renewDeadlineSeconds * 10 > self.retryPeriodSeconds * 12
                 type: object
-                x-kubernetes-validations:
-                - fieldPath: .bgp
-                  message: "spec.kubeVip.bgp cannot be added or removed later: with BGP the virtual IPs are outside the nodes' subnets, otherwise inside. Create another ControlPlaneEndpoint with an address of its own, move the clients, then delete this one."
-                  rule: has(self.bgp) == has(oldSelf.bgp)
               kubernetesService:
                 description: "Where the Service default/kubernetes sends pods. APIServers, also without this field: to the API servers directly. VirtualIP: to the first virtual IP, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP is served."
                 enum:
@@ -312,7 +318,7 @@ spec:
                     type: object
                 type: object
               nodeSelector:
-                description: "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. Cannot be changed."
+                description: "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. While an address is served, an edit that drops a node or adds a worker is held back."
                 properties:
                   matchLabels:
                     additionalProperties:
@@ -332,7 +338,7 @@ spec:
                 type: boolean
               port:
                 default: 6443
-                description: "Port that clients use with each virtual IP. Either that of the API servers, or one that is free on every node of nodeSelector. Cannot be changed."
+                description: "Port that clients use with each virtual IP. Either that of the API servers, or one that is free on every node of nodeSelector. An edit is held back while an address is served."
                 maximum: 65535.0
                 minimum: 1.0
                 type: integer
@@ -349,14 +355,14 @@ spec:
                   properties:
                     address:
                       description: "IPv4 address without prefix length, free in the subnet."
-                      maxLength: 15
+                      maxLength: 253
                       minLength: 7
                       type: string
                     interface:
-                      description: Network interface that carries the address on every node. Without it each node uses the interface whose subnet holds the address. Cannot be changed.
-                      maxLength: 15
+                      description: Network interface that carries the address on every node. Without it each node uses the interface whose subnet holds the address. An edit is held back while an address is served.
+                      maxLength: 64
                       minLength: 1
-                      pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
+                      pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$"
                       type: string
                     preferredNode:
                       description: "Node that gets the highest priority for this address. With failover.preempt it takes the address whenever it is fit, without it when the address moves anyway."
@@ -368,12 +374,17 @@ spec:
                   - address
                   type: object
                   x-kubernetes-validations:
-                  - messageExpression: "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address (malformed, loopback, multicast or link-local). Choose a free address of the subnet of the nodes.'"
+                  - message: the virtual IP is not a usable IPv4 unicast address. Write one such as 192.0.2.100.
+                    messageExpression: "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address: ' + (self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'it is malformed, loopback, multicast or link-local. Choose a free address of the subnet of the nodes.')"
                     rule: isIP(self.address) && ip(self.address).family() == 4 && ip(self.address).isGlobalUnicast()
                   - message: "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it out."
                     rule: '!has(self.interface) || self.interface != ''lo'''
-                  - messageExpression: "'the interface of virtual IP ' + self.address + ' cannot be changed, the address would be away while it moves. Add an entry with another address and the new interface, move the clients, then remove this entry.'"
-                    rule: has(self.interface) == has(oldSelf.interface) && (!has(self.interface) || self.interface == oldSelf.interface)
+                  - fieldPath: .interface
+                    message: "write the name of one interface, with at most 15 characters and without what ip shows from @ or : on. Or leave the field out."
+                    rule: "!has(self.interface) || self.interface.matches('^[^@:, ]{1,15}$')"
+                  - fieldPath: .preferredNode
+                    message: "write the name of the Node as kubectl get nodes shows it, in lower case."
+                    rule: "!has(self.preferredNode) || !self.preferredNode.matches('[A-Z/]')"
                 maxItems: 8
                 minItems: 1
                 type: array
@@ -393,15 +404,6 @@ spec:
             - fieldPath: .port
               message: "spec.port lies in 9430-9519, which Mainstay itself uses (docs/ports.md). Set a port outside it, for example 8443."
               rule: self.port < 9430 || self.port > 9519
-            - fieldPath: .port
-              message: "spec.port cannot be changed, the clients would lose it at once. Create another ControlPlaneEndpoint with the new port and an address of its own, move the clients, then delete this one."
-              rule: self.port == oldSelf.port
-            - fieldPath: .provider
-              message: "spec.provider cannot be changed together with spec.kubeVip.bgp, because such addresses are on other networks. Create another ControlPlaneEndpoint with the new provider and an address of its own, move the clients, then delete this one."
-              rule: self.provider == oldSelf.provider || !(has(self.kubeVip) && has(self.kubeVip.bgp) || has(oldSelf.kubeVip) && has(oldSelf.kubeVip.bgp))
-            - fieldPath: .nodeSelector
-              message: "spec.nodeSelector cannot be changed, too many nodes would have to leave at once. Label the nodes instead: one joins or leaves at a time."
-              rule: "has(self.nodeSelector) ? has(oldSelf.nodeSelector) && self.nodeSelector == oldSelf.nodeSelector : !has(oldSelf.nodeSelector) || oldSelf.nodeSelector.matchLabels == {'node-role.kubernetes.io/control-plane': ''}"
           status:
             default:
               observedGeneration: -1

@@ -127,7 +127,7 @@ spec:
                       - url
                       type: object
                       x-kubernetes-validations:
-                      - messageExpression: "'endpoint ' + self.url + ' is not https://host:port. Write the scheme https, a host name or address, and the client port, without a path: etcd is asked with a client certificate, and never over plain HTTP.'"
+                      - messageExpression: "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ? 'Give each member an entry of its own.' : 'Write the scheme https, a host name or address, and the client port, without a path or a slash at the end: etcd is asked with a client certificate, and never over plain HTTP.')"
                         rule: "self.url.matches(r'^https://(([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?[.])*[A-Za-z]([A-Za-z0-9-]*[A-Za-z0-9])?|(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])([.](25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])){3}|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')"
                     maxItems: 9
                     minItems: 1
@@ -144,6 +144,10 @@ spec:
                     required:
                     - name
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .name
+                      message: write the name of the Secret alone. It has to be in the namespace of the operator.
+                      rule: '!self.name.contains(''/'')'
                 required:
                 - endpoints
                 - secretRef
@@ -205,8 +209,6 @@ spec:
             x-kubernetes-validations:
             - message: "spec.external belongs to topology External, and only to it. Set spec.external with endpoints and secretRef for External, or remove it for Stacked."
               rule: "self.topology == 'External' ? has(self.external) : !has(self.external)"
-            - message: "spec.topology cannot be changed: the history would mix two clusters. Create another EtcdTopology and delete this one."
-              rule: self.topology == oldSelf.topology
           status:
             default:
               observedGeneration: -1

@@ -15,8 +15,15 @@ final class BadEndpoint {
       ::ffff:10.0.0.1, 7443,  '',                 not a usable IPv4 unicast address
       fe80::1%eth0,    7443,  '',                 not a usable IPv4 unicast address
       ::,              7443,  '',                 spec.virtualIPs
-      172.30.0.101/24, 7443,  '',                 not a usable IPv4 unicast address
-      not-an-ip,       7443,  '',                 spec.virtualIPs
+      172.30.0.101/24, 7443,  '',                 no prefix length
+      192.168.100.100/24,       7443, '',         no prefix length
+      k8s-api.example.com,      7443, '',         an IP address and not a name
+      https://192.0.2.100:6443, 7443, '',         an IP address and not a URL
+      192.168.100.100:6443,     7443, '',         with no port
+      2001:db8:0:1234::100,     7443, '',         IPv6 is not supported
+      '192.0.2.1, 192.0.2.2',   7443, '',         one address in each entry
+      192.168.001.010,          7443, '',         no leading zeros
+      172.30.0.101,    7443,  enp1s0.100@enp1s0,  without what ip shows from @
       172.30.0.101,    31000, '',                 30000-60999
       172.30.0.101,    0,     '',                 spec.port
       172.30.0.101,    65536, '',                 spec.port
@@ -35,7 +42,7 @@ final class BadEndpoint {
   static final String REFUSED_FIELDS =
       """
       'virtualIPs: [{address: 172.30.0.101, preferredNode: "cp-1_n}"}]',             preferredNode
-      'virtualIPs: [{address: 172.30.0.101, preferredNode: "CP-1"}]',                preferredNode
+      'virtualIPs: [{address: 172.30.0.101, preferredNode: "CP-1"}]',                in lower case
       'virtualIPs: [{address: 172.30.0.101, interface: "eth0_n}"}]',                 interface
       'virtualIPs: [{address: 172.30.0.101, interface: "eth0_0"}]',                  interface
       'virtualIPs: [{address: 172.30.0.101, interface: "~SEQ(a,1,9)"}]',             interface
@@ -46,6 +53,9 @@ final class BadEndpoint {
       'healthCheck: {path: "/readyz_u"}',                                            healthCheck.path
       'healthCheck: {path: "/readyz ${HOME}"}',                                      healthCheck.path
       'healthCheck: {path: "/metrics"}',                                             healthCheck.path
+      'healthCheck: {path: "/readyz?verbose"}',                                      no query
+      'kubeVip: {bgp: {asn: 1, peers: [{address: 192.168.100.254/24, asn: 2}]}}',    no prefix length
+      'kubeVip: {bgp: {asn: 1, peers: [{address: 192.0.2.1, asn: 2, passwordSecret: a/b}]}}', of the Secret alone
       'healthCheck: {intervalMillis: 100}',                                          intervalMillis
       'healthCheck: {fall: 0}',                                                      fall
       'healthCheck: {rise: 11}',                                                     rise
@@ -58,7 +68,7 @@ final class BadEndpoint {
       'failover: {profile: Turbo}',                                                  profile
       'failover: {preempt: "yes"}',                                                  preempt
       'haproxyKeepalived: {virtualRouterId: 256}',                                   virtualRouterId
-      'haproxyKeepalived: {images: {haproxy: "mainstay/dataplane"}}',                images.haproxy
+      'haproxyKeepalived: {images: {haproxy: "mainstay/dataplane"}}',                has no tag or digest
       'haproxyKeepalived: {images: {haproxy: "a:1_n  hostPID: true"}}',              images.haproxy
       'haproxyKeepalived: {images: {keepalived: "A:1"}}',                            images.keepalived
       'nodeSelector: {matchLabels: {role: "cp_n"}}',                                 matchLabels
@@ -66,16 +76,17 @@ final class BadEndpoint {
       'paused: 1',                                                                   paused
       """;
 
-  /** A spec, one that must not replace it, and a part of the API server's message. */
-  static final String FROZEN =
+  /** A spec, and a correction of it. */
+  static final String CORRECTIONS =
       """
-      'paused: true, port: 7443', 'paused: true, port: 7444', spec.port cannot be changed
-      'paused: true, nodeSelector: {matchLabels: {a: b}}', 'paused: true, nodeSelector: {matchLabels: {a: c}}', spec.nodeSelector cannot be changed
-      'paused: true, nodeSelector: {matchLabels: {a: b}}', 'paused: true', spec.nodeSelector cannot be changed
-      'paused: true', 'paused: true, nodeSelector: {matchLabels: {a: b}}', spec.nodeSelector cannot be changed
-      'paused: true, haproxyKeepalived: {virtualRouterId: 60}', 'paused: true, haproxyKeepalived: {virtualRouterId: 61}', virtualRouterId cannot be changed
-      'paused: true, virtualIPs: [{address: 172.30.0.101, interface: eth0}]', 'paused: true, virtualIPs: [{address: 172.30.0.101, interface: eth1}]', interface of virtual IP 172.30.0.101 cannot be changed
-      'paused: true, virtualIPs: [{address: 172.30.0.101}]', 'paused: true, virtualIPs: [{address: 172.30.0.101, interface: eth1}]', interface of virtual IP 172.30.0.101 cannot be changed
+      'port: 7443',                               'port: 7444'
+      'nodeSelector: {matchLabels: {a: b}}',      'nodeSelector: {matchLabels: {a: c}}'
+      'nodeSelector: {matchLabels: {a: b}}',      'port: 6443'
+      'port: 6443',                               'nodeSelector: {matchLabels: {a: b}}'
+      'haproxyKeepalived: {virtualRouterId: 60}', 'haproxyKeepalived: {virtualRouterId: 61}'
+      'virtualIPs: [{address: 172.30.0.101, interface: ens192}]', 'virtualIPs: [{address: 172.30.0.101, interface: eth0}]'
+      'virtualIPs: [{address: 172.30.0.101, interface: ens192}]', 'virtualIPs: [{address: 172.30.0.101}]'
+      'provider: KubeVip, kubeVip: {bgp: {asn: 1, peers: [{address: 172.30.0.1, asn: 2}]}}', 'provider: HAProxyKeepalived'
       """;
 
   private BadEndpoint() {}

@@ -66,19 +66,36 @@ class BadInputE2E {
     assertThat(refusal).hasMessageContaining(text);
   }
 
-  /** The resource is paused, so the operator creates nothing for it. */
   @ParameterizedTest
-  @CsvSource(textBlock = BadEndpoint.FROZEN)
-  void schemaRefusesChange(String before, String after, String text) {
+  @CsvSource(textBlock = BadEndpoint.CORRECTIONS)
+  void schemaAcceptsCorrection(String before, String after) {
     // Given
-    cluster.apply(BadEndpoint.yaml(before));
+    cluster.apply(BadEndpoint.yaml("paused: true, " + before));
 
     // When
-    LabException refusal =
-        assertThrows(LabException.class, () -> cluster.apply(BadEndpoint.yaml(after)));
+    cluster.apply(BadEndpoint.yaml("paused: true, " + after));
 
     // Then
-    assertThat(refusal).hasMessageContaining(text);
+    assertThat(generation("cpep")).isEqualTo("2");
+  }
+
+  @Test
+  void schemaAcceptsAnotherTopology() {
+    // Given
+    cluster.apply(BadTopology.yaml("topology: Stacked"));
+
+    // When
+    cluster.apply(BadTopology.yaml(BadTopology.external("https://" + cluster.virtualIp(1))));
+
+    // Then
+    assertThat(generation("etcdtopo")).isEqualTo("2");
+  }
+
+  private String generation(String kind) {
+    return cluster
+        .kubectl("get", kind, "bad", "-o", "jsonpath={.metadata.generation}")
+        .orThrow("get " + kind)
+        .strip();
   }
 
   @ParameterizedTest

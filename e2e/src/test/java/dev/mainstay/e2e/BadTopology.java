@@ -20,6 +20,8 @@ final class BadTopology {
       topology: External, external: {endpoints: [{url: "https://a:1"}, {url: "https://a:1"}], secretRef: {name: a}} | must not repeat a url
       topology: External, external: {endpoints: [{url: "https://192.0.2.1:2379"}]} | secretRef
       topology: External, external: {endpoints: [{url: "https://192.0.2.1:2379"}], secretRef: {name: ../token}} | secretRef.name
+      topology: External, external: {endpoints: [{url: "https://a:1,https://b:1"}], secretRef: {name: a}} | an entry of its own
+      topology: External, external: {endpoints: [{url: "https://a:1"}], secretRef: {name: kube-system/a}} | of the Secret alone
       topology: Stacked, expectations: {members: 4} | expectations.members is an even number
       topology: Stacked, expectations: {members: 11} | expectations.members
       topology: Stacked, probe: {intervalSeconds: 0} | intervalSeconds

@@ -120,16 +120,17 @@ class K3sE2E {
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = BadEndpoint.FROZEN)
-  void schemaRefusesChange(String before, String after, String text) {
+  @CsvSource(textBlock = BadEndpoint.CORRECTIONS)
+  void schemaAcceptsCorrection(String before, String after) {
     // Given
-    GenericKubernetesResource stored = apply(BadEndpoint.yaml(before));
+    apply(BadEndpoint.yaml(before));
 
-    // When, Then
-    assertThatThrownBy(() -> apply(BadEndpoint.yaml(after)))
-        .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining(text);
+    // When
+    GenericKubernetesResource stored = apply(BadEndpoint.yaml(after));
     resource(stored).delete();
+
+    // Then
+    assertThat(stored.getMetadata().getGeneration()).isEqualTo(2);
   }
 
   /** It was the default, so all resources that were created without a selector contain it. */

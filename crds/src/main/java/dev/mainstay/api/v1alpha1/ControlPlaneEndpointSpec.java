@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The constructors never throw. If they did, one invalid stored object would make the list
  * request fail, and with it the informer. The schema checks the bounds.
+ *
+ * <p>No rule freezes a field. Whether an edit hurts depends on the data plane, which may be older
+ * than the resource and its status, so the operator decides that.
  */
 @ValidationRule(
     value = "self.port < 30000 || self.port > 60999",
@@ -38,35 +41,6 @@ import org.jspecify.annotations.Nullable;
     message =
         "spec.port lies in 9430-9519, which Mainstay itself uses (docs/ports.md)."
             + " Set a port outside it, for example 8443.")
-@ValidationRule(
-    value = "self.port == oldSelf.port",
-    fieldPath = ".port",
-    message =
-        "spec.port cannot be changed, the clients would lose it at once. Create another"
-            + " ControlPlaneEndpoint with the new port and an address of its own, move the clients,"
-            + " then delete this one.")
-@ValidationRule(
-    value =
-        "self.provider == oldSelf.provider"
-            + " || !(has(self.kubeVip) && has(self.kubeVip.bgp)"
-            + " || has(oldSelf.kubeVip) && has(oldSelf.kubeVip.bgp))",
-    fieldPath = ".provider",
-    message =
-        "spec.provider cannot be changed together with spec.kubeVip.bgp, because such addresses are"
-            + " on other networks. Create another ControlPlaneEndpoint with the new provider and an"
-            + " address of its own, move the clients, then delete this one.")
-@ValidationRule(
-    // The last part allows to remove the selector that was the default until 0.1. That only adds
-    // nodes.
-    value =
-        "has(self.nodeSelector)"
-            + " ? has(oldSelf.nodeSelector) && self.nodeSelector == oldSelf.nodeSelector"
-            + " : !has(oldSelf.nodeSelector) || oldSelf.nodeSelector.matchLabels =="
-            + " {'node-role.kubernetes.io/control-plane': ''}",
-    fieldPath = ".nodeSelector",
-    message =
-        "spec.nodeSelector cannot be changed, too many nodes would have to leave at once. Label the"
-            + " nodes instead: one joins or leaves at a time.")
 @SchemaCustomizer(value = ListMap.class, input = "virtualIPs=address")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ControlPlaneEndpointSpec(
@@ -80,7 +54,8 @@ public record ControlPlaneEndpointSpec(
         @Max(65535)
         @JsonPropertyDescription(
             "Port that clients use with each virtual IP. Either that of the API servers, or one"
-                + " that is free on every node of nodeSelector. Cannot be changed.")
+                + " that is free on every node of nodeSelector."
+                + Texts.HELD_BACK)
         int port,
     @Default("HAProxyKeepalived")
         @JsonPropertyDescription(
@@ -91,8 +66,8 @@ public record ControlPlaneEndpointSpec(
         Provider provider,
     @JsonPropertyDescription(
             "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with"
-                + " the label node-role.kubernetes.io/control-plane, whatever its value. Cannot be"
-                + " changed.")
+                + " the label node-role.kubernetes.io/control-plane, whatever its value. While an"
+                + " address is served, an edit that drops a node or adds a worker is held back.")
         @Nullable NodeSelector nodeSelector,
     @Default("{\"profile\": \"Balanced\"}")
         @JsonPropertyDescription("When and how fast another node takes a virtual IP.")

@@ -24,11 +24,6 @@ import org.jspecify.annotations.Nullable;
     message =
         "spec.external belongs to topology External, and only to it. Set spec.external with"
             + " endpoints and secretRef for External, or remove it for Stacked.")
-@ValidationRule(
-    value = "self.topology == oldSelf.topology",
-    message =
-        "spec.topology cannot be changed: the history would mix two clusters. Create another"
-            + " EtcdTopology and delete this one.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdTopologySpec(
     @Required
@@ -115,9 +110,10 @@ public record EtcdTopologySpec(
   @ValidationRule(
       value = "self.url.matches(r'^https://(" + Endpoint.HOST + ")" + Endpoint.PORT + "$')",
       messageExpression =
-          "'endpoint ' + self.url + ' is not https://host:port. Write the scheme https, a host"
-              + " name or address, and the client port, without a path: etcd is asked with a"
-              + " client certificate, and never over plain HTTP.'")
+          "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ?"
+              + " 'Give each member an entry of its own.' : 'Write the scheme https, a host name or"
+              + " address, and the client port, without a path or a slash at the end: etcd is asked"
+              + " with a client certificate, and never over plain HTTP.')")
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Endpoint(
       @Required
@@ -153,6 +149,10 @@ public record EtcdTopologySpec(
   /**
    * A Secret in the operator's namespace. The chart's value etcd.secrets lists the allowed ones.
    */
+  @ValidationRule(
+      value = "!self.name.contains('/')",
+      fieldPath = ".name",
+      message = Texts.SECRET_WITH_NAMESPACE)
   public record SecretRef(
       @Required
           @Size(min = 1, max = 253)

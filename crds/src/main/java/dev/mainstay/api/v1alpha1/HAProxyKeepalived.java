@@ -11,13 +11,6 @@ import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
 /** Settings that only the provider HAProxyKeepalived has. */
-@ValidationRule(
-    value = "self.virtualRouterId == oldSelf.virtualRouterId",
-    fieldPath = ".virtualRouterId",
-    message =
-        "spec.haproxyKeepalived.virtualRouterId cannot be changed, nodes with different ids"
-            + " ignore each other and would all take the address. Create another"
-            + " ControlPlaneEndpoint with the id wanted.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HAProxyKeepalived(
     @Default("51")
@@ -25,7 +18,8 @@ public record HAProxyKeepalived(
         @Max(255)
         @JsonPropertyDescription(
             "VRRP router id of the first virtual IP; further ones get the next free ids. Given"
-                + " once and shown in status. Cannot be changed.")
+                + " once and shown in status."
+                + Texts.HELD_BACK)
         int virtualRouterId,
     @JsonPropertyDescription("Images in place of the one that the chart names.")
         @Nullable Images images) {
@@ -39,6 +33,14 @@ public record HAProxyKeepalived(
    * Images with Mainstay's data plane. Their containers may change the node's network, so the
    * operator accepts images only from the repositories that the chart allows.
    */
+  @ValidationRule(
+      value = "!has(self.haproxy) || self.haproxy.matches(" + Images.TAGGED + ")",
+      fieldPath = ".haproxy",
+      message = Images.UNTAGGED)
+  @ValidationRule(
+      value = "!has(self.keepalived) || self.keepalived.matches(" + Images.TAGGED + ")",
+      fieldPath = ".keepalived",
+      message = Images.UNTAGGED)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Images(
       @Size(min = 3, max = 512)
@@ -51,6 +53,10 @@ public record HAProxyKeepalived(
           @JsonPropertyDescription(
               "Image of the vip pods (keepalived, agent, status), with tag or digest.")
           @Nullable String keepalived) {
+    private static final String TAGGED = "'^[^/]*(/[^/]+)*:[^/]+$'";
+    private static final String UNTAGGED =
+        "the image has no tag or digest, or it is a URL. Write it as registry/name:tag.";
+
     /**
      * Host and port, path, and a tag, a digest or both. One of them is required, because an image
      * without both means "latest".

@@ -6,11 +6,18 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 
 /**
  * How HAProxy checks each API server. The constructor replaces 0 by the default; the schema never
  * accepts a 0.
  */
+@ValidationRule(
+    value = "!has(self.path) || self.path.matches('^/(readyz|livez|healthz)(/[^/?]+)*$')",
+    fieldPath = ".path",
+    message =
+        "write /readyz, /livez, /healthz or a check below them, such as /readyz/etcd: no host, no"
+            + " query, and no slash at the end.")
 public record HealthCheck(
     @Default("/readyz")
         @Size(min = 1, max = 128)

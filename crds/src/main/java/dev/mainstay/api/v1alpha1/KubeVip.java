@@ -14,13 +14,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Settings that only the provider KubeVip has. */
-@ValidationRule(
-    value = "has(self.bgp) == has(oldSelf.bgp)",
-    fieldPath = ".bgp",
-    message =
-        "spec.kubeVip.bgp cannot be added or removed later: with BGP the virtual IPs are outside the"
-            + " nodes' subnets, otherwise inside. Create another ControlPlaneEndpoint with an"
-            + " address of its own, move the clients, then delete this one.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KubeVip(
     @Default("{\"durationSeconds\": 15}")
@@ -29,7 +22,8 @@ public record KubeVip(
         Lease lease,
     @JsonPropertyDescription(
             "With this, every node has all virtual IPs and announces them to its routers by BGP."
-                + " Leases are not used. Cannot be added or removed later.")
+                + " Leases are not used. Adding or removing it is held back while an address is"
+                + " served.")
         @Nullable Bgp bgp) {
   static final KubeVip DEFAULT = new KubeVip(Lease.DEFAULT, null);
 
@@ -109,11 +103,18 @@ public record KubeVip(
   @ValidationRule(
       value = "isIP(self.address) && ip(self.address).family() == 4",
       fieldPath = ".address",
-      message = "the address of a BGP peer is no IPv4 address. Set that of the router.")
+      messageExpression =
+          "'the address of a BGP peer is no IPv4 address: ' + ("
+              + Texts.ADDRESS_MISTAKES
+              + "'set that of the router.')")
+  @ValidationRule(
+      value = "!has(self.passwordSecret) || !self.passwordSecret.contains('/')",
+      fieldPath = ".passwordSecret",
+      message = Texts.SECRET_WITH_NAMESPACE)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Peer(
       @Required
-          @Size(min = 7, max = 15)
+          @Size(min = 7, max = Texts.TYPED_ADDRESS)
           @Pattern("^[0-9.]+$")
           @JsonPropertyDescription("IPv4 address of the router. It has to listen on port 179.")
           String address,

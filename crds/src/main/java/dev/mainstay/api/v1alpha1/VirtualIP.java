@@ -14,35 +14,40 @@ import org.jspecify.annotations.Nullable;
     value =
         "isIP(self.address) && ip(self.address).family() == 4 &&"
             + " ip(self.address).isGlobalUnicast()",
+    message = "the virtual IP is not a usable IPv4 unicast address. Write one such as 192.0.2.100.",
     messageExpression =
-        "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address (malformed,"
-            + " loopback, multicast or link-local). Choose a free address of the subnet of the"
-            + " nodes.'")
+        "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address: ' + ("
+            + Texts.ADDRESS_MISTAKES
+            + "'it is malformed, loopback, multicast or link-local. Choose a free address of the"
+            + " subnet of the nodes.')")
 @ValidationRule(
     value = "!has(self.interface) || self.interface != 'lo'",
     message =
         "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it"
             + " out.")
 @ValidationRule(
-    value =
-        "has(self.interface) == has(oldSelf.interface) &&"
-            + " (!has(self.interface) || self.interface == oldSelf.interface)",
-    messageExpression =
-        "'the interface of virtual IP ' + self.address + ' cannot be changed, the address would"
-            + " be away while it moves. Add an entry with another address and the new interface,"
-            + " move the clients, then remove this entry.'")
+    value = "!has(self.interface) || self.interface.matches('^[^@:, ]{1,15}$')",
+    fieldPath = ".interface",
+    message =
+        "write the name of one interface, with at most 15 characters and without what ip shows"
+            + " from @ or : on. Or leave the field out.")
+@ValidationRule(
+    value = "!has(self.preferredNode) || !self.preferredNode.matches('[A-Z/]')",
+    fieldPath = ".preferredNode",
+    message = "write the name of the Node as kubectl get nodes shows it, in lower case.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VirtualIP(
     @Required
-        @Size(min = 7, max = 15)
+        @Size(min = 7, max = Texts.TYPED_ADDRESS)
         @JsonPropertyDescription("IPv4 address without prefix length, free in the subnet.")
         String address,
     @JsonProperty("interface")
-        @Size(min = 1, max = 15)
-        @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$")
+        @Size(min = 1, max = 64) // more than a name can have, so that the rule above is heard
+        @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$")
         @JsonPropertyDescription(
             "Network interface that carries the address on every node. Without it each node uses"
-                + " the interface whose subnet holds the address. Cannot be changed.")
+                + " the interface whose subnet holds the address."
+                + Texts.HELD_BACK)
         @Nullable String iface,
     @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$")
