@@ -116,6 +116,7 @@ RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
  && echo '18 keepalived' >/etc/iproute2/rt_addrprotos.d/keepalived.conf
 COPY --from=runtime /usr/local/bin/mainstay-check /usr/local/bin/
 COPY dataplane/*.sh /usr/local/bin/
+COPY dataplane/lb-token.lua /usr/local/share/
 
 # What the steps above removed, the site's CA bundle among it, is not in the image.
 # No STOPSIGNAL: keepalived would be stopped by HAProxy's and leave its address behind.

@@ -2,6 +2,7 @@
 # Starts one of the two load balancers of a node; with "check" it only validates the configuration.
 set -eu
 CONFIG=/etc/mainstay/lb/haproxy.cfg
+export MAINSTAY_TOKEN_READER=/usr/local/share/lb-token.lua
 
 if [ "${1:-run}" = check ]; then
   exec haproxy -c -f "$CONFIG"

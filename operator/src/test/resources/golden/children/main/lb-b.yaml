@@ -126,6 +126,9 @@ spec:
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
+        - mountPath: "/etc/mainstay/health-check"
+          name: "health-check"
+          readOnly: true
       dnsPolicy: "Default"
       enableServiceLinks: false
       hostNetwork: true
@@ -186,5 +189,10 @@ spec:
           defaultMode: 420
           name: "kube-root-ca.crt"
         name: "ca"
+      - name: "health-check"
+        secret:
+          defaultMode: 420
+          optional: true
+          secretName: "mainstay-health-check"
   updateStrategy:
     type: "OnDelete"

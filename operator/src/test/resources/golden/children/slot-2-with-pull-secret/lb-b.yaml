@@ -116,6 +116,9 @@ spec:
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
+        - mountPath: "/etc/mainstay/health-check"
+          name: "health-check"
+          readOnly: true
       dnsPolicy: "Default"
       enableServiceLinks: false
       hostNetwork: true
@@ -178,5 +181,10 @@ spec:
           defaultMode: 420
           name: "kube-root-ca.crt"
         name: "ca"
+      - name: "health-check"
+        secret:
+          defaultMode: 420
+          optional: true
+          secretName: "mainstay-health-check"
   updateStrategy:
     type: "OnDelete"

@@ -10,6 +10,7 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Redirect;
 import dev.mainstay.operator.agent.node.SourceWatch;
 import dev.mainstay.operator.agent.rules.Adoption;
+import dev.mainstay.operator.agent.rules.Answers;
 import dev.mainstay.operator.agent.rules.Guard;
 import dev.mainstay.operator.agent.rules.Keepalived.Task;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
@@ -203,7 +204,7 @@ public final class Agent {
 
   /** kube-vip asks the load balancers the same before it announces an address by BGP. */
   private Optional<String> withheld() {
-    if (loadBalancers.values().stream().noneMatch(lb -> lb.backendsUp() > 0)) {
+    if (loadBalancers.values().stream().noneMatch(Answers::allowsRoute)) {
       return Optional.of("FAULT");
     }
     return programs.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");

@@ -4,7 +4,6 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.rules.Answers;
 import dev.mainstay.operator.endpoint.observe.NodeReport.LoadBalancer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,11 +29,11 @@ record Programs(Machine machine) {
 
   private LoadBalancer loadBalancer(int port) {
     Optional<String> status = machine.node().page(port, "/status", PATIENCE);
-    // The metrics say why an API server is down. They take much longer than the status.
+    // The metrics say what an API server has answered. They take much longer than the status.
     String checks =
-        status.map(Answers::down).orElse(List.of()).isEmpty()
-            ? ""
-            : machine.node().ask("127.0.0.1", port, CHECKS, PATIENCE);
+        status.filter(Answers::hasUnusualCheck).isPresent()
+            ? machine.node().ask("127.0.0.1", port, CHECKS, PATIENCE)
+            : "";
     return Answers.loadBalancer(status, checks);
   }
 

@@ -63,6 +63,16 @@ public final class Answers {
         down(status));
   }
 
+  /** What the load balancer answers on {@code /announce}: a server is up, or answers 403. */
+  public static boolean allowsRoute(LoadBalancer state) {
+    return state.backendsUp() > 0 || state.checkCodes().containsValue(403);
+  }
+
+  /** Whether a server is down or answers 401, on a load balancer's page {@code /status}. */
+  public static boolean hasUnusualCheck(String status) {
+    return status.contains("\"unauthorized\":true") || !down(status).isEmpty();
+  }
+
   /** API servers that are down, on a load balancer's page {@code /status}. */
   public static List<String> down(String status) {
     List<String> names = new ArrayList<>();

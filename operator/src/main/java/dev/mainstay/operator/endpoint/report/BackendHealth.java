@@ -1,7 +1,9 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
+import dev.mainstay.operator.endpoint.observe.NodeReport.LoadBalancer;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.status.EndpointReason;
@@ -12,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks whether every API server answers the health check, and names those that do not. Pure. */
 final class BackendHealth {
   private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
 
   private BackendHealth() {}
 
@@ -25,25 +29,28 @@ final class BackendHealth {
       return Line.unknown(Line.NO_REPORTS);
     }
     int up = seen.backendsUp();
+    String path = plan.spec().healthCheck().path();
     if (up == seen.backends()) {
       Set<String> holders = seen.holders().nodes();
       return reports.entrySet().stream()
           .filter(r -> holders.contains(r.getKey()) && r.getValue().backendsUp() < up)
           .findFirst()
           .map(r -> narrow(r.getKey(), r.getValue(), up))
-          .orElse(new Line(Truth.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers."));
+          .orElseGet(() -> allAnswer(reports.values(), path));
     }
-    String path = plan.spec().healthCheck().path();
-    List<String> refusing = refusing(reports.values());
+    List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
+    if (!forbidding.isEmpty() && forbidding.containsAll(seen.backendsDown())) {
+      return forbidden(forbidding, path);
+    }
+    // Only a load balancer of an earlier version takes a server that answers 401 for down.
+    List<String> refusing =
+        answering(UNAUTHORIZED, loadBalancers(reports.values()).filter(lb -> lb.backendsUp() == 0));
     if (!refusing.isEmpty()) {
-      return new Line(
+      return anonymousAccessOff(
           Truth.FALSE,
-          EndpointReason.ANONYMOUS_ACCESS_OFF,
-          ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off."
-                  + " Allow it for that path alone, by anonymous.conditions in the API server's"
-                  + " AuthenticationConfiguration (Kubernetes 1.32 or later), or start the API server"
-                  + " with --anonymous-auth=true.")
-              .formatted(String.join(", ", refusing), path));
+          refusing,
+          path,
+          "These load balancers send no token yet. Let the roll-out replace them");
     }
     return new Line(
         Truth.FALSE,
@@ -52,12 +59,65 @@ final class BackendHealth {
             .formatted(up, seen.backends(), path, away(plan, Set.copyOf(seen.backendsDown()))));
   }
 
-  /** Nodes whose API server asks the health check for credentials, as any node reports. */
-  private static List<String> refusing(Collection<NodeReport> reports) {
-    return reports.stream()
-        .flatMap(report -> report.loadBalancers().values().stream())
+  private static Line allAnswer(Collection<NodeReport> reports, String path) {
+    List<String> unknown =
+        reports.stream().flatMap(BackendHealth::readinessUnknown).distinct().sorted().toList();
+    if (unknown.isEmpty()) {
+      return new Line(Truth.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers.");
+    }
+    return anonymousAccessOff(
+        Truth.UNKNOWN,
+        unknown,
+        path,
+        ("They get clients, but their readiness is unknown. If that lasts for two minutes, the token"
+                + " in the Secret %s is missing or refused. Delete that Secret in Mainstay's"
+                + " namespace, and let helm upgrade make it again")
+            .formatted(LbDaemonSet.TOKEN_SECRET));
+  }
+
+  /** One load balancer of the two is not enough: a new one makes its first check without token. */
+  private static Stream<String> readinessUnknown(NodeReport report) {
+    List<LoadBalancer> running =
+        report.loadBalancers().values().stream().filter(LoadBalancer::healthy).toList();
+    return answering(UNAUTHORIZED, running.stream()).stream()
+        .filter(
+            server ->
+                running.stream()
+                    .allMatch(lb -> lb.checkCodes().getOrDefault(server, 0) == UNAUTHORIZED));
+  }
+
+  private static Line anonymousAccessOff(
+      Truth truth, List<String> servers, String path, String remedy) {
+    return new Line(
+        truth,
+        EndpointReason.ANONYMOUS_ACCESS_OFF,
+        ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off. %s."
+                + " No token is needed where anonymous.conditions of the AuthenticationConfiguration"
+                + " allows that path, or with --anonymous-auth=true.")
+            .formatted(String.join(", ", servers), path, remedy));
+  }
+
+  private static Line forbidden(List<String> servers, String path) {
+    return new Line(
+        Truth.FALSE,
+        EndpointReason.HEALTH_CHECK_FORBIDDEN,
+        ("The API servers of %s answer 403 to the health check GET %s, so they get clients only"
+                + " while no other is ready. A server that starts does so for a moment. If it lasts,"
+                + " allow the path by RBAC for the groups system:unauthenticated and"
+                + " system:authenticated, or set spec.healthCheck.path to one that the ClusterRole"
+                + " system:public-info-viewer allows them.")
+            .formatted(String.join(", ", servers), path));
+  }
+
+  private static Stream<LoadBalancer> loadBalancers(Collection<NodeReport> reports) {
+    return reports.stream().flatMap(report -> report.loadBalancers().values().stream());
+  }
+
+  /** Nodes whose API server gave this answer to the last health check of any of these. */
+  private static List<String> answering(int code, Stream<LoadBalancer> loadBalancers) {
+    return loadBalancers
         .flatMap(lb -> lb.checkCodes().entrySet().stream())
-        .filter(check -> check.getValue() == UNAUTHORIZED)
+        .filter(check -> check.getValue() == code)
         .map(Map.Entry::getKey)
         .distinct()
         .sorted()
@@ -90,7 +150,8 @@ final class BackendHealth {
         away.stream()
             .map(b -> "%s (%s)".formatted(b.name(), hostPort(b)))
             .collect(Collectors.joining(", "));
-    return ("; not %s. On a node, curl -k 'https://%s%s?verbose' says what that API server lacks; if it"
+    return ("; not %s. On a node, curl -k 'https://%s%s?verbose' says what that API server lacks (without"
+            + " anonymous access: kubectl --server with get --raw); if it"
             + " gives no answer, look at node %s and at its kube-apiserver and etcd containers"
             + " (crictl ps -a)")
         .formatted(

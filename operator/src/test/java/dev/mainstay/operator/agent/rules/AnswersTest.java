@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the agent reads from the answers of a load balancer. */
 class AnswersTest {
@@ -58,5 +60,13 @@ class AnswersTest {
     // Then
     assertThat(Answers.loadBalancer(Optional.of(hostile), OK + hostile))
         .isEqualTo(new LoadBalancer(true, 0, "", null, Map.of(), List.of()));
+  }
+
+  @ParameterizedTest(name = "{0} up, another answers {1}: {2}")
+  @CsvSource({"1, 500, true", "0, 403, true", "0, 500, false"})
+  void routeNeedsServerThatIsUpOrOnlyForbidsTheCheck(int up, int code, boolean allowed) {
+    var state = new LoadBalancer(true, up, "", true, Map.of("cp-2", code), List.of("cp-2"));
+
+    assertThat(Answers.allowsRoute(state)).isEqualTo(allowed);
   }
 }

@@ -64,12 +64,16 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
           file.line(word("http-reuse never"));
           file.line(word("http-request set-log-level silent"));
           file.line(word("http-request set-var(txn.server) path,field(3,/)"));
+          file.line(word("http-request set-method GET"));
           file.line(word("http-request set-uri"), path(plan.spec().healthCheck().path()));
           file.line(word("http-request set-header Host kubernetes.default.svc"));
-          file.line(word("use-server %[var(txn.server)] if TRUE"));
           file.line(
-              word("default-server weight 0 ssl verify required"),
-              word("ca-file /etc/mainstay/ca/ca.crt verifyhost kubernetes.default.svc"));
+              word("http-request set-header Authorization"),
+              HealthChecks.AUTHORIZATION,
+              word("if"),
+              HealthChecks.SENDS_TOKEN);
+          file.line(word("use-server %[var(txn.server)] if TRUE"));
+          file.line(word("default-server weight 0 ssl"), HealthChecks.VERIFIED);
           for (Backend backend : plan.backends()) {
             file.line(
                 word("server"),

@@ -4,13 +4,11 @@ import static dev.mainstay.operator.endpoint.dataplane.Token.addressAndPort;
 import static dev.mainstay.operator.endpoint.dataplane.Token.joined;
 import static dev.mainstay.operator.endpoint.dataplane.Token.millis;
 import static dev.mainstay.operator.endpoint.dataplane.Token.name;
-import static dev.mainstay.operator.endpoint.dataplane.Token.path;
 import static dev.mainstay.operator.endpoint.dataplane.Token.port;
 import static dev.mainstay.operator.endpoint.dataplane.Token.seconds;
 import static dev.mainstay.operator.endpoint.dataplane.Token.whole;
 import static dev.mainstay.operator.endpoint.dataplane.Token.word;
 
-import dev.mainstay.api.v1alpha1.HealthCheck;
 import dev.mainstay.api.v1alpha1.LoadBalancer;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
 import dev.mainstay.operator.endpoint.dataplane.ConfigWriter;
@@ -39,12 +37,6 @@ public final class HaproxyRenderer {
    */
   private static final int RESERVED_CONNECTIONS = 100 + OpenPort.CONNECTIONS;
 
-  /** Applies while a server changes its state, so that a failure is confirmed sooner. */
-  private static final int FAST_CHECK_MILLIS = 250;
-
-  /** A server that is down costs little to ask, and is needed as soon as it is back. */
-  private static final int DOWN_CHECK_MILLIS = 1000;
-
   /**
    * Abstract socket that reaches exactly this process. Both load balancers share the network
    * namespace of the node, so the socket's name contains the health port, which is different for
@@ -62,14 +54,14 @@ public final class HaproxyRenderer {
   private final EndpointPlan plan;
   private final PortSlot slot;
   private final AgentInterface agent;
-  private final HealthCheck check;
+  private final HealthChecks checks;
   private final LoadBalancer balancing;
 
   private HaproxyRenderer(EndpointPlan plan) {
     this.plan = plan;
     this.agent = new AgentInterface(file, plan);
     this.slot = new PortSlot(plan.slot());
-    this.check = plan.spec().healthCheck();
+    this.checks = new HealthChecks(file, plan.spec().healthCheck());
     this.balancing = plan.spec().loadBalancer();
   }
 
@@ -84,7 +76,7 @@ public final class HaproxyRenderer {
     renderer.defaults();
     renderer.api();
     renderer.backends();
-    renderer.selfCheck();
+    renderer.checks.itself(OWN_SOCKET);
     renderer.answer();
     renderer.health();
     renderer.agent.backends();
@@ -110,9 +102,10 @@ public final class HaproxyRenderer {
           file.line(word("spread-checks 5"));
           // The first checks begin within a second, because servers count as up until then.
           file.line(word("max-spread-checks 1s"));
-          // Only health checks use TLS here, and they carry no secret. OpenSSL's first choice, a
-          // post-quantum key exchange, would only cost CPU time.
+          // Only health checks use TLS here, and their token has no rights. OpenSSL's first choice,
+          // a post-quantum key exchange, would only cost CPU time.
           file.line(word("ssl-default-server-curves X25519:P-256:P-384"));
+          checks.global();
         },
         word("global"));
   }
@@ -129,7 +122,7 @@ public final class HaproxyRenderer {
           // were marked down, and one server got all the load.
           file.line(word("timeout connect"), millis(balancing.timeouts().connectMillis()));
           file.line(word("timeout queue 5s"));
-          file.line(word("timeout check"), millis(check.timeoutMillis()));
+          file.line(word("timeout check"), millis(plan.spec().healthCheck().timeoutMillis()));
           // These two apply until the connection to the server is established, then "tunnel" does.
           file.line(word("timeout client 1m"));
           file.line(word("timeout server 1m"));
@@ -178,26 +171,7 @@ public final class HaproxyRenderer {
           file.line(word("srvtcpka-idle 5s"));
           file.line(word("srvtcpka-intvl 1s"));
           file.line(word("srvtcpka-cnt 3"));
-          healthRequest();
-          // A dead server has the fewest connections, so leastconn sends it the new ones. Therefore
-          // two failed connects mark it down. We do not use "on-marked-down shutdown-sessions": it
-          // also ends connections that HAProxy would still redispatch (21 of 900 requests failed at
-          // 100 per second, 0 to 1 without it). The node agent ends the connections to a server
-          // that cannot serve. Without the agent, tcp-ut and keepalive end those to a dead node.
-          file.line(
-              word("default-server check check-ssl verify required"),
-              word("ca-file /etc/mainstay/ca/ca.crt verifyhost kubernetes.default.svc"),
-              word("inter"),
-              millis(check.intervalMillis()),
-              word("fastinter"),
-              millis(Math.min(FAST_CHECK_MILLIS, check.intervalMillis())),
-              word("downinter"),
-              millis(Math.min(DOWN_CHECK_MILLIS, check.intervalMillis())),
-              word("fall"),
-              whole(check.fall()),
-              word("rise"),
-              whole(check.rise()),
-              word("observe layer4 error-limit 2 on-error mark-down"));
+          checks.apiServers();
           servers();
         },
         word("backend apiservers"));
@@ -209,36 +183,6 @@ public final class HaproxyRenderer {
           servers();
         },
         word("backend last-resort"));
-  }
-
-  /**
-   * Every ten seconds the process sends a request to itself, which has to reach an API server as a
-   * client's request does.
-   */
-  private void selfCheck() {
-    file.section(
-        () -> {
-          // Until the first check ends, HAProxy reports this server as up. Both timeouts together
-          // are shorter than the time for which the operator does not trust a new pod.
-          file.line(word("timeout connect 2s"));
-          file.line(word("timeout check 2s"));
-          healthRequest();
-          file.line(
-              word("server api"),
-              OWN_SOCKET,
-              word("check check-ssl verify required ca-file /etc/mainstay/ca/ca.crt"),
-              word("verifyhost kubernetes.default.svc inter 10s downinter 2s fall 1 rise 1"));
-        },
-        word("backend itself"));
-  }
-
-  private void healthRequest() {
-    file.line(word("option httpchk"));
-    file.line(
-        word("http-check send meth GET uri"),
-        path(check.path()),
-        word("ver HTTP/1.1 hdr Host kubernetes.default.svc"));
-    file.line(word("http-check expect status 200"));
   }
 
   private Token algorithm() {
@@ -271,9 +215,11 @@ public final class HaproxyRenderer {
           OpenPort.limit(file);
           if (plan.spec().routed()) {
             // kube-vip asks this before it announces the addresses. It keeps every body in memory.
+            // Servers that only forbid the check's path still serve clients, through last-resort.
             file.line(
                 word("http-request return status 503"),
-                word("if { path " + ANNOUNCE + " } { nbsrv(apiservers) eq 0 }"));
+                word("if { path " + ANNOUNCE + " } { nbsrv(apiservers) eq 0 }"),
+                HealthChecks.NO_RECENT_403);
             file.line(word("http-request return status 200 if { path " + ANNOUNCE + " }"));
           }
           file.line(
@@ -303,6 +249,8 @@ public final class HaproxyRenderer {
               word("http-request return status 200 content-type text/plain"),
               word("lf-string \"%[nbsrv(apiservers)]\\n\" if { path /backends }"));
           file.line(
+              word("http-request set-var(txn.unauthorized) bool(1) if"), HealthChecks.RECENT_401);
+          file.line(
               word("http-request return status 200 content-type application/json"),
               word("lf-string"),
               status(),
@@ -327,6 +275,7 @@ public final class HaproxyRenderer {
               word("%[srv_is_up(apiservers/"), name(backend.name()), word("),iif(true,false)]}")));
     }
     parts.add(word("],\\\"passes\\\":%[srv_is_up(itself/api),iif(true,false)]"));
+    parts.add(word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"));
     parts.add(word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]\\\"}\\n\""));
     return joined(parts.toArray(Token[]::new));
   }

@@ -20,6 +20,8 @@ import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.List;
@@ -53,6 +55,11 @@ public final class LbDaemonSet {
     }
   }
 
+  /** The chart makes this Secret, and Kubernetes puts a token without rights into it. */
+  public static final String TOKEN_SECRET = "mainstay-health-check";
+
+  private static final String TOKEN_VOLUME = "health-check";
+
   // Two processes can share a port only if they run as the same user.
   private static final long USER = 10099L;
   // Longer than the 50 s of hard-stop-after and the 55 s of lb-stop.sh.
@@ -81,13 +88,29 @@ public final class LbDaemonSet {
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
             .withInitContainers(check(settings, env, mounts))
             .withContainers(haproxy(settings, env, mounts, healthPort))
-            .withVolumes(configMap("config", configMapName), configMap("ca", "kube-root-ca.crt"));
+            .withVolumes(
+                configMap("config", configMapName), configMap("ca", "kube-root-ca.crt"), token());
     return Operand.daemonSet(
         settings,
         Names.loadBalancer(settings.endpoint(), twin.text),
         twin.component.text(),
         Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, settings.caHash()),
         pod);
+  }
+
+  /**
+   * Optional, because clients are also served without the token. A projected token would expire
+   * while the API is down. For a variable, the kubelet would need the API to restart the container.
+   */
+  private static Volume token() {
+    return new VolumeBuilder()
+        .withName(TOKEN_VOLUME)
+        .withNewSecret()
+        .withSecretName(TOKEN_SECRET)
+        .withOptional(true)
+        .withDefaultMode(Operand.READABLE)
+        .endSecret()
+        .build();
   }
 
   /**
@@ -119,6 +142,7 @@ public final class LbDaemonSet {
         .withCommand("/usr/local/bin/lb-entrypoint.sh")
         .withEnv(env)
         .withVolumeMounts(mounts)
+        .addToVolumeMounts(readOnly(TOKEN_VOLUME, "/etc/mainstay/health-check"))
         .withSecurityContext(unprivileged())
         .withResources(Operand.resources("50m", "64Mi", memoryLimit(settings)))
         // The kubelet asks for the readiness as soon as the process has started.

@@ -1,0 +1,24 @@
+# The account of HAProxy's health checks, for API servers without anonymous access. No role is bound to it: every
+# known user may read /readyz. An address with deletionPolicy Orphan outlives the chart, and so do these objects.
+{{- $annotations := merge (dict "helm.sh/resource-policy" "keep") (.Values.commonAnnotations | default dict) }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: mainstay-health-check
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "mainstay.labels" . | nindent 4 }}
+  annotations: {{- toYaml $annotations | nindent 4 }}
+automountServiceAccountToken: false
+---
+# Kubernetes fills in a token that does not expire, so it also works after a long outage of the API. The account must
+# not list this Secret: Kubernetes would take it for one of its own, and delete it after a time without use.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: mainstay-health-check
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "mainstay.labels" . | nindent 4 }}
+  annotations:
+    kubernetes.io/service-account.name: mainstay-health-check
+    {{- toYaml $annotations | nindent 4 }}
+type: kubernetes.io/service-account-token
