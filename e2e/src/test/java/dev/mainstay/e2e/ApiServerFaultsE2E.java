@@ -22,29 +22,22 @@ import org.junit.jupiter.api.Test;
 @Tag("whole")
 class ApiServerFaultsE2E {
   private static final String API_SERVER = "^kube-apiserver";
-  private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-
-  private static final String NO_ANONYMOUS = "--anonymous-auth=false";
 
   /** The label by which Mainstay selects its nodes. */
   private static final String LABEL = "node-role.kubernetes.io/control-plane";
 
-  /** Without anonymous access, an API server answers 401 to every health check. */
+  /** One API server answers 401 to an anonymous health check, and the others answer 200. */
   @Test
   void anonymousAccessDisabled() {
     try (Scene scene = Scene.underLoad()) {
       LabNode node = scene.others().getFirst();
-      anonymous(scene, node, false);
+      AnonymousAccess.allow(scene.cluster(), List.of(node), false);
       try {
-        scene.awaitCondition(
-            "BackendsHealthy",
-            "False",
-            m ->
-                m.contains("The API servers of " + node.name() + " answer 401")
-                    && m.contains("--anonymous-auth=true"));
+        AnonymousAccess.awaitCheckCodes(scene.cluster(), scene.holder(), "200");
+        scene.awaitCondition("BackendsHealthy", "True", m -> true);
         scene.awaitServed("with an API server that knows nobody");
       } finally {
-        anonymous(scene, node, true);
+        AnonymousAccess.allow(scene.cluster(), List.of(node), true);
       }
 
       scene.whole("anonymous access off and on");
@@ -162,22 +155,5 @@ class ApiServerFaultsE2E {
           .cluster()
           .exec(node, "sh", "-c", "pkill -%s -f '%s'; true".formatted(signal, API_SERVER));
     }
-  }
-
-  /** The kubelet reads every file in the folder, so we replace the manifest in one step. */
-  private static void anonymous(Scene scene, LabNode node, boolean allowed) {
-    String sed = allowed ? "/%s/d" : "s/^    - kube-apiserver$/&\\n    - %s/";
-    String script =
-        "sed '%s' %2$s > /etc/kubernetes/next.yaml && mv /etc/kubernetes/next.yaml %2$s"
-            .formatted(sed.formatted(NO_ANONYMOUS), MANIFEST);
-    scene.cluster().exec(node, "sh", "-c", script).orThrow("edit " + MANIFEST);
-    var faults = scene.cluster().faults();
-    Waiting.until(
-        "the kubelet of " + node.name() + " has taken the new manifest",
-        LONG,
-        Duration.ofSeconds(1),
-        () ->
-            !faults.processes(node, API_SERVER).isEmpty()
-                && faults.processes(node, API_SERVER + ".*" + NO_ANONYMOUS).isEmpty() == allowed);
   }
 }

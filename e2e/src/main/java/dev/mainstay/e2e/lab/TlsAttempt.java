@@ -51,7 +51,10 @@ final class TlsAttempt implements AutoCloseable {
     deadlines.setRemoveOnCancelPolicy(true);
   }
 
-  /** Returns null if the answer was 200 within the time-out. */
+  /**
+   * Returns null if the answer was 200 within the time-out, or 401: the request is anonymous, and
+   * some API servers refuse that.
+   */
   @Nullable Failure run() {
     var expired = new AtomicBoolean();
     try (var socket = new Socket()) {
@@ -91,7 +94,9 @@ final class TlsAttempt implements AutoCloseable {
       if (status == null) {
         throw new EOFException("closed before the answer");
       }
-      return status.startsWith("HTTP/1.1 200") ? null : Failure.HTTP_STATUS;
+      return status.startsWith("HTTP/1.1 200") || status.startsWith("HTTP/1.1 401")
+          ? null
+          : Failure.HTTP_STATUS;
     }
   }
 
