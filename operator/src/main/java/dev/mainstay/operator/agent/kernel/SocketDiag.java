@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -15,16 +14,10 @@ import java.util.function.Predicate;
 final class SocketDiag {
   private static final int NETLINK_SOCK_DIAG = 4;
   private static final short SOCK_DIAG_BY_FAMILY = 20;
-  private static final short NLM_F_REQUEST_DUMP = 0x301;
-  private static final short NLMSG_ERROR = 2;
-  private static final short NLMSG_DONE = 3;
   private static final int TCP_ESTABLISHED = 1;
 
-  /** Sizes of the structs nlmsghdr, inet_diag_req_v2 and sockaddr_nl. */
-  private static final int HEADER = 16;
-
+  /** Size of struct inet_diag_req_v2. */
   private static final int REQUEST = 56;
-  private static final int SOCKADDR = 12;
 
   /** Offsets in struct inet_diag_msg. */
   private static final int LOCAL_PORT = 4;
@@ -38,53 +31,20 @@ final class SocketDiag {
   /** Returns false if {@code more} did. */
   static boolean established(int family, IntPredicate ports, Predicate<Tcp.Connection> more)
       throws IOException {
-    try (var socket = new NativeSocket(NativeSocket.AF_NETLINK, NETLINK_SOCK_DIAG)) {
-      socket.send(
-          request(family), struct(SOCKADDR).putShort((short) NativeSocket.AF_NETLINK).array());
-      while (true) {
-        // The kernel writes each part before the call for the previous one returns.
-        ByteBuffer part = socket.receive();
-        for (int at = 0; at < part.limit(); at += aligned(part.getInt(at))) {
-          short type = part.getShort(at + 4);
-          if (type == NLMSG_DONE || type == NLMSG_ERROR) {
-            int errno = -part.getInt(at + HEADER);
-            if (errno != 0) {
-              throw NativeSocket.failure("sock_diag", errno);
-            }
-            return true;
-          }
-          if (ports.test(port(part, at + HEADER + LOCAL_PORT))
-              && !more.test(connection(part, at + HEADER, family))) {
-            return false;
-          }
-        }
-      }
-    }
+    ByteBuffer request =
+        Netlink.struct(REQUEST)
+            .put(0, (byte) family)
+            .put(1, (byte) NativeSocket.IPPROTO_TCP)
+            .putInt(4, 1 << TCP_ESTABLISHED);
+    return Netlink.read(
+        new Netlink.Dump("sock_diag", NETLINK_SOCK_DIAG, SOCK_DIAG_BY_FAMILY, request),
+        socket -> !ports.test(port(socket, LOCAL_PORT)) || more.test(connection(socket, family)));
   }
 
-  private static int aligned(int length) {
-    return Math.max(HEADER, (length + 3) & ~3);
-  }
-
-  private static byte[] request(int family) {
-    return struct(HEADER + REQUEST)
-        .putInt(HEADER + REQUEST)
-        .putShort(SOCK_DIAG_BY_FAMILY)
-        .putShort(NLM_F_REQUEST_DUMP)
-        .put(HEADER, (byte) family)
-        .put(HEADER + 1, (byte) NativeSocket.IPPROTO_TCP)
-        .putInt(HEADER + 4, 1 << TCP_ESTABLISHED)
-        .array();
-  }
-
-  private static ByteBuffer struct(int size) {
-    return ByteBuffer.allocate(size).order(ByteOrder.nativeOrder());
-  }
-
-  private static Tcp.Connection connection(ByteBuffer part, int at, int family) throws IOException {
+  private static Tcp.Connection connection(ByteBuffer socket, int family) throws IOException {
     return new Tcp.Connection(
-        end(part, at + LOCAL_ADDRESS, at + LOCAL_PORT, family),
-        end(part, at + REMOTE_ADDRESS, at + REMOTE_PORT, family));
+        end(socket, LOCAL_ADDRESS, LOCAL_PORT, family),
+        end(socket, REMOTE_ADDRESS, REMOTE_PORT, family));
   }
 
   /** Address and port are in the network's byte order. */

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.kernel.NatChains;
 import dev.mainstay.operator.agent.rules.Link;
+import dev.mainstay.operator.agent.rules.NatChain;
 import dev.mainstay.operator.agent.rules.Sockets;
 import dev.mainstay.operator.endpoint.observe.Connections;
 import java.io.IOException;
@@ -100,6 +102,15 @@ public final class LocalNode implements Node {
       return nft.errors(line, END);
     } catch (IOException e) {
       return "Error: nft -i does not run";
+    }
+  }
+
+  @Override
+  public List<NatChain> natChains() {
+    try {
+      return NatChains.read();
+    } catch (IOException e) {
+      return List.of(); // nft fails for the same cause, and its error is reported
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.rules.Link;
+import dev.mainstay.operator.agent.rules.NatChain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ public interface Node {
 
   /** Carries out one line of nftables commands. Returns the first error, or empty text. */
   String nft(String line);
+
+  /** The nat chains of all programs; empty if the kernel does not tell. */
+  List<NatChain> natChains();
 
   /** {@code name}: as the command kill understands it. */
   void signal(long pid, String name);

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 public final class Redirect {
   private static final int SEARCH_MILLIS = 30_000;
 
-  /** Every second round. The entries last for four seconds. */
-  private static final int RENEW_MILLIS = 1100;
+  /** Every second round. The table is gone after "systemctl restart nftables". */
+  private static final int CHECK_MILLIS = 1100;
 
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
@@ -27,10 +27,13 @@ public final class Redirect {
   private final Runnable meanwhile;
   private String problem = "";
 
-  /** The last renewal; empty text if it failed, or if its entries were removed since. */
+  /** The line that last wrote the entries; empty text if they are not known. */
   private String entries = "";
 
-  private long renewed;
+  /** The port for which this process has written the rules; 0 for none. */
+  private int rulesPort;
+
+  private long checked;
   private long searched = -SEARCH_MILLIS;
 
   /** {@code meanwhile}: done again and again while this reads the rules of other programs. */
@@ -47,27 +50,26 @@ public final class Redirect {
     return problem;
   }
 
-  /** Called every second. */
+  /**
+   * Called every second. It writes only what has changed, because each transaction makes a running
+   * iptables-save of another program begin again.
+   */
   public void next(Look look) {
     // A kube-vip that is not Mainstay's leads clients to the API servers, and that stays so.
     boolean stranger = look.waiting() && look.active().awaitedPort().orElse(0) > 0;
     if (look.active().redirectPort().isEmpty() || stranger) {
       problem = "";
+      flush();
       return;
     }
     if (!look.balanced()) {
-      entries = "";
-      var _ = node.nft(table.flush());
+      flush();
       return;
     }
     int port = look.active().redirectPort().getAsInt();
-    String renewal = table.renew(look.active().instances(), port);
-    if (renewal.equals(entries) && look.millis() - renewed < RENEW_MILLIS) {
-      return;
-    }
-    String error = renew(renewal, port);
-    entries = error.isEmpty() ? renewal : "";
-    renewed = look.millis();
+    String wanted = table.fill(look.active().instances(), port);
+    String error = isWritten(wanted, look.millis()) ? "" : write(wanted, port);
+    entries = error.isEmpty() ? wanted : "";
     if (!error.isEmpty()) {
       searched = look.millis() - SEARCH_MILLIS;
       report(port, "nft: " + reason(error));
@@ -77,21 +79,49 @@ public final class Redirect {
     }
   }
 
+  private void flush() {
+    if (!entries.equals(table.flush())) {
+      String error = node.nft(table.flush());
+      entries = error.isEmpty() || error.contains("No such file") ? table.flush() : "";
+    }
+  }
+
+  private boolean isWritten(String wanted, long millis) {
+    if (!wanted.equals(entries)) {
+      return false;
+    }
+    if (millis - checked < CHECK_MILLIS) {
+      return true;
+    }
+    checked = millis;
+    return node.nft(table.check()).isEmpty();
+  }
+
   /** Returns the error of nft, or empty text. */
-  private String renew(String renewal, int port) {
-    // Only the entries change, because deleting the table can break established connections. The
-    // table is missing at first, and after "systemctl restart nftables".
-    if (node.nft(renewal).isEmpty()) {
+  private String write(String wanted, int port) {
+    if (port == rulesPort && node.nft(wanted).isEmpty()) {
       return "";
     }
-    Node.Output created = node.run(List.of("nft", "-f", "-"), table.create());
-    String error = created.ok() ? node.nft(renewal) : created.text();
+    boolean findsSockets = create(port, true).ok();
+    if (!findsSockets) {
+      Node.Output created = create(port, false);
+      if (!created.ok()) {
+        return created.text();
+      }
+      log.accept("the kernel lacks the module nft_socket: the redirect needs a running agent");
+    }
+    rulesPort = port;
+    String error = node.nft(wanted);
     if (error.isEmpty()) {
       log.accept(
           "port %d of the virtual IPs goes to the load balancers (nftables table %s)"
               .formatted(port, table.name()));
     }
     return error;
+  }
+
+  private Node.Output create(int port, boolean findsSockets) {
+    return node.run(List.of("nft", "-f", "-"), table.create(port, findsSockets));
   }
 
   private static String reason(String error) {
@@ -101,7 +131,8 @@ public final class Redirect {
   }
 
   private String rival(KeepalivedText active, int port) {
-    return Rivals.chains(node.run("nft", "-y", "list", "chains").text()).stream()
+    return node.natChains().stream()
+        .filter(Rivals::comesFirst)
         .filter(
             chain -> {
               // One process for each chain takes long on a busy node.
@@ -113,7 +144,7 @@ public final class Redirect {
                   active.instances());
             })
         .findFirst()
-        .map(chain -> Refusals.plain(chain.problem()))
+        .map(chain -> Refusals.plain(Rivals.problem(chain)))
         .orElse("");
   }
 

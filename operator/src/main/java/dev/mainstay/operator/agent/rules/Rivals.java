@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.rules;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -14,41 +14,16 @@ public final class Rivals {
 
   private Rivals() {}
 
-  /** A chain that the kernel asks before ours. */
-  public record Chain(String family, String table, String name) {
-    public String problem() {
-      return "chain %s of the nftables table %s %s comes first and sends it elsewhere"
-          .formatted(name, family, table);
-    }
+  /** Whether the kernel asks the chain before ours. */
+  public static boolean comesFirst(NatChain chain) {
+    return Set.of("ip", "inet").contains(chain.family())
+        && Set.of("prerouting", "output").contains(chain.hook())
+        && chain.priority() < OUR_PRIORITY;
   }
 
-  /** {@code listing}: output of {@code nft -y list chains}. */
-  public static List<Chain> chains(String listing) {
-    List<Chain> found = new ArrayList<>();
-    String family = "";
-    String table = "";
-    String chain = "";
-    for (String line : listing.lines().toList()) {
-      String[] words = line.strip().split("[ ;]+", -1);
-      if (words[0].equals("table") && words.length > 2) {
-        family = words[1];
-        table = words[2];
-      } else if (words[0].equals("chain") && words.length > 1) {
-        chain = words[1];
-      } else if (!family.equals("ip6") && comesFirst(words)) {
-        found.add(new Chain(family, table, chain));
-      }
-    }
-    return found;
-  }
-
-  /** A line like {@code type nat hook prerouting priority -150; policy accept;}. */
-  private static boolean comesFirst(String[] words) {
-    return words.length > 5
-        && words[1].equals("nat")
-        && (words[3].equals("prerouting") || words[3].equals("output"))
-        && words[5].matches("-?\\d{1,9}")
-        && Integer.parseInt(words[5]) < OUR_PRIORITY;
+  public static String problem(NatChain chain) {
+    return "chain %s of the nftables table %s %s comes first and sends it elsewhere"
+        .formatted(chain.name(), chain.family(), chain.table());
   }
 
   /**

@@ -79,8 +79,8 @@ final class WakeUpPlan {
     if (left.size() == 0 || !held.contains(list.address())) {
       return list.held() && given.contains(list.address());
     }
-    // The node lives, and so do its pods. It goes on changing the port for their connections, and
-    // translates a segment back only if that comes from the load balancers' own port.
+    // Clients may use the load balancers' own port. And a node with an earlier release translates
+    // the port for its pods by NAT, so a segment reaches them only from that port.
     schedule.add(list.address(), left.withServerPort(redirectTarget, port).plus(left), millis);
     return true;
   }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.rules.Held;
 import dev.mainstay.operator.agent.rules.Link;
+import dev.mainstay.operator.agent.rules.NatChain;
 import dev.mainstay.operator.endpoint.plan.PortSlot;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +43,11 @@ public final class FakeNode implements Node, Time {
   /** Programs that accept connections, as {@code host:port}. */
   public final Set<String> listening = new TreeSet<>();
 
+  public final List<NatChain> natChains = new ArrayList<>();
+
+  /** A command fails if its input has this text. */
+  public String refusedInput = "\0";
+
   /** The node's date, which may jump. */
   public String date = "2026-01-01";
 
@@ -72,6 +78,9 @@ public final class FakeNode implements Node, Time {
   @Override
   public Output run(List<String> command, String input) {
     String line = String.join(" ", command);
+    if (input.contains(refusedInput)) {
+      return new Output(1, "Error: Could not process rule: No such file or directory");
+    }
     String failure =
         outputs.entrySet().stream()
             .filter(output -> line.startsWith(output.getKey()))
@@ -116,6 +125,11 @@ public final class FakeNode implements Node, Time {
   public String nft(String line) {
     done.add("nft " + line);
     return outputs.getOrDefault("nft " + line.split(" ", 2)[0], "");
+  }
+
+  @Override
+  public List<NatChain> natChains() {
+    return natChains;
   }
 
   @Override

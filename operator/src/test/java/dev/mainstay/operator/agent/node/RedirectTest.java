@@ -6,6 +6,7 @@ import dev.mainstay.operator.agent.rules.Keepalived;
 import dev.mainstay.operator.agent.rules.Keepalived.Task;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.rules.Look;
+import dev.mainstay.operator.agent.rules.NatChain;
 import dev.mainstay.operator.endpoint.observe.NodeReport.LoadBalancer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,29 +46,44 @@ class RedirectTest {
   }
 
   @Test
-  void entriesAreRenewedWhileLoadBalancerWorks() {
+  void entriesAreWrittenOnceWhileLoadBalancerWorks() {
     // When
-    redirect.next(look(TEXT, true, false));
+    rounds(5, true);
 
     // Then
-    assertThat(node.done).singleElement().asString().contains("{ 192.0.2.100 . 6443 timeout 4s }");
+    assertThat(transactions()).singleElement().asString().contains("{ 192.0.2.100 . 6443 }");
     assertThat(redirect.problem()).isEmpty();
   }
 
   @Test
-  void entriesAreRenewedInEverySecondRound() {
+  void entriesAreWrittenAgainWhenTheTableIsGone() {
+    // Given
+    rounds(1, true);
+    node.outputs.put("nft list", "Error: No such file or directory");
+
     // When
-    for (int round = 0; round < 5; round++) {
-      redirect.next(look(TEXT, true, false));
-      node.sleep(1000);
-    }
+    rounds(2, true);
 
     // Then
-    assertThat(node.done).hasSize(3);
+    assertThat(transactions()).hasSize(2);
   }
 
   @Test
-  void changeDoesNotWaitForNextRenewal() {
+  void kernelWithoutSocketModuleRedirectsAllTheSame() {
+    // Given
+    node.refusedInput = "socket transparent";
+
+    // When
+    rounds(1, true);
+
+    // Then
+    assertThat(transactions()).singleElement().asString().contains("192.0.2.100");
+    assertThat(redirect.problem()).isEmpty();
+    assertThat(node.log).anyMatch(line -> line.contains("nft_socket"));
+  }
+
+  @Test
+  void changeIsWrittenAtOnce() {
     // Given
     redirect.next(look(TEXT, true, false));
     redirect.next(look(TEXT, false, false));
@@ -87,7 +103,7 @@ class RedirectTest {
   @Test
   void apiServerAnswersWithoutLoadBalancer() {
     // When
-    redirect.next(look(TEXT, false, false));
+    rounds(5, false);
 
     // Then
     assertThat(node.done).containsExactly("nft flush set ip mainstay_0 redirected");
@@ -99,7 +115,7 @@ class RedirectTest {
     redirect.next(look(TEXT.replace("redirect", "other"), true, false));
 
     // Then
-    assertThat(node.done).isEmpty();
+    assertThat(node.done).containsExactly("nft flush set ip mainstay_0 redirected");
   }
 
   /** Clients of a kube-vip that is not Mainstay's go on using the API servers. */
@@ -110,7 +126,7 @@ class RedirectTest {
     redirect.next(look(TEXT + "# mainstay await port=" + port + "\n", true, true));
 
     // Then
-    assertThat(node.done.isEmpty()).isEqualTo(!redirects);
+    assertThat(node.done.getFirst().contains("add element")).isEqualTo(redirects);
   }
 
   @Test
@@ -133,9 +149,7 @@ class RedirectTest {
   @Test
   void rulesOfOthersAreReportedUntilTheyAreGone() {
     // Given
-    node.outputs.put(
-        "nft -y list chains",
-        "table inet other {\n\tchain pre {\n\t\ttype nat hook prerouting priority -150;\n\t}\n}\n");
+    node.natChains.add(new NatChain("inet", "other", "pre", "prerouting", -150));
     node.outputs.put("nft list chain inet other pre", "tcp dport 6443 dnat to 10.0.0.9");
 
     // When
@@ -172,6 +186,17 @@ class RedirectTest {
 
     // Then
     assertThat(redirect.standsIn(look(TEXT, here, false))).isEqualTo(standsIn);
+  }
+
+  private void rounds(int count, boolean balanced) {
+    for (int round = 0; round < count; round++) {
+      redirect.next(look(TEXT, balanced, false));
+      node.sleep(1000);
+    }
+  }
+
+  private List<String> transactions() {
+    return node.done.stream().filter(line -> !line.startsWith("nft list")).toList();
   }
 
   private Look look(String text, boolean balanced, boolean waiting) {

@@ -21,21 +21,21 @@ class RedirectTableTest {
     Golden golden = Golden.of("nftables", "slot-1");
 
     // Then
-    golden.expect("redirect.nft", table.create());
+    golden.expect("redirect.nft", table.create(6443, true));
     golden.expect("vrrp.nft", new VrrpCounters(new PortSlot(1), List.of(VRRP)).create());
     golden.expectNoOtherFiles();
   }
 
   /** One line is one transaction, so the entry is never missing. */
   @Test
-  void entriesAreRenewedInOneLine() {
+  void entriesAreReplacedInOneLine() {
     assertThat(
-            table.renew(
+            table.fill(
                 List.of(new Vip("192.0.2.100/32", "eth0"), new Vip("2001:db8::1/128", "eth0")),
                 6443))
         .isEqualTo(
             "flush set ip mainstay_1 redirected;"
-                + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 timeout 4s };");
+                + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 };");
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.mainstay.operator.agent.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.rules.Rivals.Chain;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,13 +43,7 @@ class RivalsTest {
     "ip6, prerouting, -150, false" // virtual IPs are IPv4
   })
   void findsChainsThatComeBeforeOurs(String family, String hook, int priority, boolean found) {
-    // Given
-    String listing =
-        "table %s other {\n\tchain pre {\n\t\ttype nat hook %s priority %d; policy accept;\n\t}\n}\n"
-            .formatted(family, hook, priority);
-
-    // Then
-    assertThat(Rivals.chains(listing))
-        .isEqualTo(found ? List.of(new Chain(family, "other", "pre")) : List.of());
+    assertThat(Rivals.comesFirst(new NatChain(family, "other", "pre", hook, priority)))
+        .isEqualTo(found);
   }
 }
