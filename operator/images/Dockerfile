@@ -69,9 +69,11 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
  && find /opt/java -name 'classes*.jsa' ! -name classes.jsa -delete \
  && rm -f /opt/java/lib/security/cacerts \
  && dpkg-query -W -f '${Package} ${Version}\n' openjdk-25-jdk-headless >/opt/java/debian-package
-# keepalived's health check. It has to be able to fail.
-COPY dataplane/mainstay-check.c /src/
-RUN gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-check /src/mainstay-check.c \
+# keepalived's health check, and the renewal of addresses. The check has to be able to fail.
+COPY dataplane/*.[ch] /src/
+RUN for name in mainstay-check mainstay-renew; do \
+      gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/$name /src/$name.c /src/lifetime.c || exit; \
+    done \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
 # The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are
@@ -114,7 +116,7 @@ RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
  # keepalived marks its addresses with this protocol number and wants to give it a name at each start
  && mkdir -p /etc/iproute2/rt_addrprotos.d \
  && echo '18 keepalived' >/etc/iproute2/rt_addrprotos.d/keepalived.conf
-COPY --from=runtime /usr/local/bin/mainstay-check /usr/local/bin/
+COPY --from=runtime /usr/local/bin/mainstay-* /usr/local/bin/
 COPY dataplane/*.sh /usr/local/bin/
 COPY dataplane/lb-token.lua /usr/local/share/
 

@@ -71,10 +71,19 @@ if [ ! -r "$ACTIVE" ] || { has_peers && ! awaits; }; then
   done
 fi
 
+# With BGP, every node has the addresses on lo, and kube-vip never removes them.
+renew_routed() {
+  ! grep -q -s '^# mainstay instance .* interface=lo network=' "$ACTIVE" || mainstay-renew "$ACTIVE" "$@" || true
+}
+
+# A pod that is replaced gets SIGTERM, and kube-vip announces the addresses until the next one runs.
+trap 'renew_routed forever; exit 143' TERM
+
 waited=0
 while ! configured || awaits; do
   if ! configured; then
     rm -f "$AWAITS" "$FREE"
+    [ $((waited % 25)) -ne 0 ] || renew_routed
     [ $((waited % 50)) -ne 0 ] || log "no configuration of keepalived for node ${NODE_NAME} yet"
   elif [ ! -e "$AWAITS" ]; then
     log "waiting until nobody has the virtual IP"
@@ -93,6 +102,7 @@ done
 ln -f "$ACTIVE" "$RUN/told.conf" || log "keepalived will reload once, because the link was refused"
 log "starting keepalived: $(head -n 1 "$ACTIVE")"
 export TMPDIR="$RUN/json" # where the agent looks for the JSON dumps it asks for
+export MAINSTAY_RENEW="$ACTIVE" # only from here on, because until now another program may have had the addresses
 
 # In real time, with its checks, and ended by the kernel after a second of computing without a wait.
 # Not by keepalived's own vrrp_rt_priority: a reload then sets the limit to zero, as it never saves

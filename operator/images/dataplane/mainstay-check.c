@@ -15,6 +15,9 @@
  * row differ from what keepalived knows, it ends at once.
  * A silent load balancer gets more looks while the node has too few processors for its work. It may just
  * be late, and if all nodes are in this state, the address would move from one to the next without end.
+ *
+ * With MAINSTAY_RENEW, it also renews the virtual IPs of the configuration that this variable names. So they last
+ * exactly as long as keepalived works, and the renewal has keepalived's real-time priority.
  */
 #include <arpa/inet.h>
 #include <errno.h>
@@ -27,6 +30,8 @@
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "lifetime.h"
 
 /* Length of a run. The rest of keepalived's second is for a machine that is busy. */
 enum { SHORT_RUN_MS = 800, LONG_RUN_MS = 4800 };
@@ -165,7 +170,11 @@ int main(int argc, char **argv) {
   long end = now_ms() + (unlink(CALM_FILE) == 0 ? LONG_RUN_MS : SHORT_RUN_MS);
   int known = access(UNFIT_FILE, F_OK) != 0;
   int different = 0;
+  const char *configuration = getenv("MAINSTAY_RENEW");
   for (;;) {
+    if (configuration != NULL) {
+      renew_addresses(configuration, 0);
+    }
     enum state seen = look(count, twins);
     int fit = seen == FIT || (file != NULL && access(file, F_OK) == 0);
     different = fit == known ? 0 : different + 1;

@@ -51,10 +51,11 @@ start() {
 # Every change of a kernel that has to do with the virtual IP, from now on: "NODE gets" or "NODE loses"
 account() {
   for i in 1 2 3; do
+    has=$(ip -n "cp-$i" -o addr show dev eth0 to 192.0.2.100)
     ip -n "cp-$i" -o monitor address dev eth0 | while read -r line; do
       case $line in
-        Deleted*192.0.2.100/32*) echo "cp-$i loses" ;;
-        *192.0.2.100/32*) echo "cp-$i gets" ;;
+        Deleted*192.0.2.100/32*) has= && echo "cp-$i loses" ;;
+        *192.0.2.100/32*) [ -n "$has" ] || { has=yes && echo "cp-$i gets"; } ;; # or it is renewed
       esac
     done &
   done

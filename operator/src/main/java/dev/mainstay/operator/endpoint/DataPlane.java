@@ -19,6 +19,7 @@ import dev.mainstay.operator.endpoint.kubevip.BgpProvider;
 import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.ConfigHash;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -66,7 +67,8 @@ final class DataPlane {
   Rendering rendering(Snapshot seen, EndpointPlan plan) {
     return new Rendering(
         plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
-        provider(seen.spec()).texts(seen, plan));
+        provider(seen.spec())
+            .texts(seen, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(seen))));
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Action.Lend;
 import dev.mainstay.operator.agent.rules.Action.Log;
-import dev.mainstay.operator.agent.rules.Action.Return;
+import dev.mainstay.operator.agent.rules.Bridge;
+import dev.mainstay.operator.agent.rules.Held;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.rules.Vrrp;
 import java.util.HashSet;
@@ -14,30 +14,33 @@ import java.util.Set;
  * them.
  */
 public final class AddressKeep {
-  /** Longer than the agent needs to start again. */
-  private static final int SECONDS = 15;
-
-  private static final int RENEWAL_MILLIS = 1000;
+  /** An interface that is made again has lost its addresses. */
+  private static final int REPEAT_MILLIS = 1000;
 
   private final Machine machine;
   private final HolderCheck holders;
   private final Executor executor;
-  private final Set<Vrrp> kept = new HashSet<>();
+  private final Bridge bridge;
+  private final Set<String> kept;
   private final Set<Vrrp> given = new HashSet<>();
-  private long renewed = -RENEWAL_MILLIS;
+  private long repeated = -REPEAT_MILLIS;
+  private boolean hadEnded;
 
   public AddressKeep(Machine machine, HolderCheck holders, Executor executor) {
     this.machine = machine;
     this.holders = holders;
     this.executor = executor;
+    this.bridge = new Bridge(machine.slot().number());
+    String addresses = machine.node().run("ip", "-o", "addr", "show", "dev", "lo").text();
+    this.kept = new HashSet<>(bridge.among(Held.parse(addresses)));
   }
 
   /** Takes one look. Returns whether this node answers for an address. */
   public boolean look() {
     KeepalivedText active = machine.files().active();
-    for (Vrrp vip : List.copyOf(kept)) {
-      if (!active.keeps().contains(vip)) {
-        give(vip, "the operator says that kube-vip has it");
+    for (String address : List.copyOf(kept)) {
+      if (active.keeps().stream().noneMatch(vip -> vip.address().equals(address))) {
+        give(address, "the operator says that kube-vip has it");
       }
     }
     given.retainAll(active.keeps());
@@ -45,7 +48,8 @@ public final class AddressKeep {
       return false;
     }
     boolean ended = !machine.files().keepalived(machine.node()).parent().runs();
-    boolean renew = machine.time().millis() - renewed >= RENEWAL_MILLIS;
+    boolean repeat = ended != hadEnded || machine.time().millis() - repeated >= REPEAT_MILLIS;
+    hadEnded = ended;
     for (Vrrp vip : active.keeps()) {
       if (given.contains(vip)) {
         continue;
@@ -53,13 +57,14 @@ public final class AddressKeep {
       boolean here = isHere(vip);
       boolean elsewhere = !(here && !ended) && holders.neighbours(vip).taken(vip);
       if (ended && (here || elsewhere)) {
-        give(vip, "kube-vip has it");
-      } else if (!elsewhere && (renew || !kept.contains(vip))) {
-        keep(vip);
+        given.add(vip);
+        give(vip.address(), "kube-vip has it");
+      } else if (!elsewhere && (repeat || !kept.contains(vip.address()))) {
+        keep(vip, ended);
       }
     }
-    if (renew) {
-      renewed = machine.time().millis();
+    if (repeat) {
+      repeated = machine.time().millis();
     }
     return !kept.isEmpty();
   }
@@ -70,24 +75,21 @@ public final class AddressKeep {
         .anyMatch(link -> !link.loopback() && link.has(vip.address()));
   }
 
-  private void keep(Vrrp vip) {
-    if (kept.add(vip)) {
+  private void keep(Vrrp vip, boolean ended) {
+    if (kept.add(vip.address())) {
       machine.log().accept("answering for %s until a kube-vip has it".formatted(vip.address()));
     }
-    executor.carryOut(List.of(new Lend(cidr(vip), SECONDS)));
-  }
-
-  private void give(Vrrp vip, String reason) {
-    given.add(vip);
-    if (kept.remove(vip)) {
-      executor.carryOut(
-          List.of(
-              new Return(cidr(vip)),
-              new Log("no longer answering for %s: %s".formatted(vip.address(), reason))));
+    executor.carryOut(List.of(bridge.begin(vip.address())));
+    if (ended) {
+      executor.carryOut(List.of(bridge.answerArp(vip.address(), vip.nic())));
     }
   }
 
-  private static String cidr(Vrrp vip) {
-    return vip.address() + "/32";
+  private void give(String address, String reason) {
+    if (kept.remove(address)) {
+      executor.carryOut(bridge.end(address, reason));
+      executor.carryOut(
+          List.of(new Log("no longer answering for %s: %s".formatted(address, reason))));
+    }
   }
 }

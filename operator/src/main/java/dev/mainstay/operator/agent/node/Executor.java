@@ -6,6 +6,7 @@ import dev.mainstay.operator.agent.rules.Selection;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Carries out what the rules decide. */
 public final class Executor {
@@ -32,6 +33,11 @@ public final class Executor {
   private void carryOut(Action action) {
     switch (action) {
       case Action.Lend lend -> lend(lend);
+      case Action.Add add ->
+          ip(
+              Stream.concat(
+                      Stream.of("replace", add.cidr(), "dev", add.nic()), add.options().stream())
+                  .toArray(String[]::new));
       case Action.Announce announce -> announce(announce);
       case Action.Return back -> node.run("ip", "addr", "del", back.cidr(), "dev", "lo");
       case Action.Settle settle -> {

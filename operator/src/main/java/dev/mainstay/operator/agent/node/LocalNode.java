@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChains;
+import dev.mainstay.operator.agent.rules.Bridge;
 import dev.mainstay.operator.agent.rules.Link;
 import dev.mainstay.operator.agent.rules.NatChain;
 import dev.mainstay.operator.agent.rules.Sockets;
@@ -133,7 +134,7 @@ public final class LocalNode implements Node {
 
   @Override
   public List<Link> links() {
-    return Links.read();
+    return Bridge.withoutCopies(Links.read());
   }
 
   @Override

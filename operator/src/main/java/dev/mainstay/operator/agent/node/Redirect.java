@@ -169,10 +169,9 @@ public final class Redirect {
     int port = look.active().redirectPort().getAsInt();
     // The question is plain HTTP. An API server that works says in its answer that it is an HTTPS
     // server. One that hangs accepts the connection and is silent.
-    return look.active()
-            .ownAddress()
-            .filter(own -> node.ask(own, port, "/", PATIENCE).contains("HTTPS server"))
-            .isPresent()
+    return look.active().ownAddresses().stream()
+            .filter(own -> look.links().stream().anyMatch(link -> link.has(own)))
+            .anyMatch(own -> node.ask(own, port, "/", PATIENCE).contains("HTTPS server"))
         && look.active().peers().stream()
             .noneMatch(
                 peer -> Answers.ok(node.ask(peer, slot.statusPort(), "/backends", PATIENCE)));

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.rules;
 
+import java.util.List;
+
 /** One change of the node. */
 public sealed interface Action {
   /**
@@ -9,6 +11,9 @@ public sealed interface Action {
    * added again without an end.
    */
   record Lend(String cidr, int seconds) implements Action {}
+
+  /** Adds an address without a lifetime. {@code options}: as the command ip understands them. */
+  record Add(String cidr, String nic, List<String> options) implements Action {}
 
   /** Tells the neighbours that this node has the address. */
   record Announce(String address, String nic) implements Action {}

@@ -9,9 +9,8 @@ import java.util.regex.Pattern;
  * An address that the kernel has.
  *
  * @param label of an IPv4 address; empty text without one
- * @param permanent whether it has no lifetime
  */
-public record Held(String nic, String cidr, String label, boolean permanent) {
+public record Held(String nic, String cidr, String label) {
   private static final Pattern LINE = Pattern.compile("\\d+: (\\S+)\\s+inet6? (\\S+) (.*)");
   private static final Pattern LABEL = Pattern.compile("(\\S+:[^\\s\\\\]+)(?:\\\\.*)?$");
 
@@ -28,10 +27,6 @@ public record Held(String nic, String cidr, String label, boolean permanent) {
     // The label stands before the backslash that separates the lifetimes.
     Matcher label = LABEL.matcher(parts.group(3));
     return Optional.of(
-        new Held(
-            parts.group(1),
-            parts.group(2),
-            label.find() ? label.group(1) : "",
-            parts.group(3).contains("valid_lft forever")));
+        new Held(parts.group(1), parts.group(2), label.find() ? label.group(1) : ""));
   }
 }

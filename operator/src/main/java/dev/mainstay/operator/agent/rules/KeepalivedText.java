@@ -94,9 +94,9 @@ public record KeepalivedText(
         .toList();
   }
 
-  /** This node's own IPv4 address. */
-  public Optional<String> ownAddress() {
-    return vrrp.stream().filter(Vrrp::ipv4).map(Vrrp::source).findFirst();
+  /** This node's own IPv4 addresses, one for each network. */
+  public List<String> ownAddresses() {
+    return vrrp.stream().filter(Vrrp::ipv4).map(Vrrp::source).distinct().toList();
   }
 
   public Optional<Vrrp> vrrpOf(Vip vip) {

@@ -39,14 +39,19 @@ public sealed interface Selection {
     }
   }
 
-  /**
-   * An address that nobody should have here. One with a lifetime stays: a switchover adds it before
-   * keepalived does.
-   */
+  /** An address with this prefix length, on every interface. */
+  record Exactly(String cidr) implements Selection {
+    @Override
+    public boolean includes(Held held) {
+      return held.cidr().equals(cidr);
+    }
+  }
+
+  /** An address that nobody should have here. It stays on lo, where a switchover lends it. */
   record Strays(String address) implements Selection {
     @Override
     public boolean includes(Held held) {
-      return held.permanent() && new Copies(address, null).includes(held);
+      return new Copies(address, null).includes(held);
     }
   }
 }

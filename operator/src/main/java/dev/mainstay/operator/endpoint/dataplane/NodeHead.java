@@ -47,6 +47,7 @@ public final class NodeHead {
         word("# mainstay clients"),
         joined(word("port="), port(plan.port())),
         joined(word("api-port="), port(apiPort)));
+    AddressLifetime.write(file, plan);
   }
 
   /** Whether a configuration, or a line of it, has this virtual IP. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
  * @param spec settings of the daemons
  * @param backends the API servers, one per selected node with an address, by name
  * @param instances one per virtual IP, in the order of the spec
+ * @param kubeletNeedsAddress whether a node cannot start its pods without a virtual IP
  */
 public record EndpointPlan(
     String endpoint,
@@ -18,10 +19,25 @@ public record EndpointPlan(
     int slot,
     List<Backend> backends,
     List<Instance> instances,
-    Allocation allocation) {
+    Allocation allocation,
+    boolean kubeletNeedsAddress) {
   public EndpointPlan {
     backends = List.copyOf(backends);
     instances = List.copyOf(instances);
+  }
+
+  public EndpointPlan(
+      String endpoint,
+      ControlPlaneEndpointSpec spec,
+      int slot,
+      List<Backend> backends,
+      List<Instance> instances,
+      Allocation allocation) {
+    this(endpoint, spec, slot, backends, instances, allocation, false);
+  }
+
+  public EndpointPlan withKubeletNeedsAddress(boolean needs) {
+    return new EndpointPlan(endpoint, spec, slot, backends, instances, allocation, needs);
   }
 
   /** Port that clients use. */

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.operator.endpoint.dataplane.AddressLifetime;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -21,6 +23,15 @@ public final class ColdStart {
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
   private ColdStart() {}
+
+  /** Includes nodes that do not report now, because those are the ones that will have to boot. */
+  static Line of(Snapshot seen) {
+    return of(
+        seen.addresses(),
+        seen.nodeAddresses(),
+        seen.view().kubeletServers(),
+        seen.surroundings().resolved());
+  }
 
   /**
    * The condition.
@@ -84,6 +95,18 @@ public final class ColdStart {
                 : "No kubelet needs the virtual IP to start its pods; but that of %s waits for the API"
                         .formatted(String.join(", ", elsewhere))
                     + " server of another host.");
+  }
+
+  /**
+   * Whether the condition is False. While it is unknown, as after a restart of the operator, the
+   * answer in the nodes' configurations stays.
+   */
+  public static boolean kubeletNeedsAddress(Snapshot seen) {
+    return switch (of(seen).truth()) {
+      case TRUE -> false;
+      case FALSE -> true;
+      case UNKNOWN -> AddressLifetime.wasNeeded(seen.writtenVrrp().values());
+    };
   }
 
   /** Names that have to be resolved for {@link #of}. */

@@ -73,7 +73,7 @@ final class Conditions {
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
     put(set, CONFIGURATION_APPLIED, configurationApplied(seen, outcome));
-    put(set, COLD_START_SAFE, coldStartSafe(seen));
+    put(set, COLD_START_SAFE, ColdStart.of(seen));
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
     if (!seen.surroundings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
       put(
@@ -210,15 +210,6 @@ final class Conditions {
     return outcome.step() instanceof Step.Done
         ? AppliedConfiguration.of(outcome.rendering(), seen.nodes().keySet(), seen.reports())
         : new Line(Truth.FALSE, EndpointReason.OUTDATED, outcome.step().description());
-  }
-
-  /** Includes nodes that do not report now, because those are the ones that will have to boot. */
-  private static Line coldStartSafe(Snapshot seen) {
-    return ColdStart.of(
-        seen.addresses(),
-        seen.nodeAddresses(),
-        seen.view().kubeletServers(),
-        seen.surroundings().resolved());
   }
 
   private static Line paused(Snapshot seen) {

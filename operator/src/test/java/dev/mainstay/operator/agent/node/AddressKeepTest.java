@@ -45,7 +45,7 @@ class AddressKeepTest {
 
     // Then
     assertThat(keep.look()).isTrue();
-    assertThat(node.addresses()).contains("192.0.2.100/32 lo");
+    assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0", "192.0.2.100/32 lo");
     node.signal(10, "TERM");
     node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
     assertAnswers();
@@ -100,9 +100,24 @@ class AddressKeepTest {
     assertAnswers();
   }
 
+  @Test
+  void itStopsIfTheOperatorSaidSoWhileTheAgentWasDead() throws IOException {
+    // Given
+    assertAnswers();
+    Files.writeString(run.resolve("keepalived.conf"), INSTANCE);
+
+    // When
+    keep = start();
+
+    // Then
+    assertStopped();
+  }
+
   private void assertAnswers() {
     assertThat(keep.look()).isTrue();
-    assertThat(node.addresses()).containsExactly("192.0.2.100/32 lo");
+    assertThat(node.addresses())
+        .containsExactlyInAnyOrder("192.0.2.100/32 lo", "192.0.2.100/31 eth0");
+    assertThat(node.done).noneMatch(command -> command.contains("valid_lft"));
   }
 
   /** It must not begin again when nobody answers for a moment. */

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.rules.Bridge;
 import dev.mainstay.operator.agent.rules.Held;
 import dev.mainstay.operator.agent.rules.Link;
 import dev.mainstay.operator.agent.rules.NatChain;
@@ -57,8 +58,8 @@ public final class FakeNode implements Node, Time {
   private long millis;
 
   public FakeNode() {
-    held.add(new Held("lo", "127.0.0.1/8", "", true));
-    held.add(new Held("eth0", "192.0.2.11/24", "", true));
+    held.add(new Held("lo", "127.0.0.1/8", ""));
+    held.add(new Held("eth0", "192.0.2.11/24", ""));
   }
 
   public Machine machine(Path run) throws IOException {
@@ -67,7 +68,7 @@ public final class FakeNode implements Node, Time {
 
   /** Adds an address, as people do by hand. */
   public void add(String cidr, String nic) {
-    held.add(new Held(nic, cidr, "", true));
+    held.add(new Held(nic, cidr, ""));
   }
 
   /** Addresses besides the node's own ones, each with its interface. */
@@ -87,7 +88,7 @@ public final class FakeNode implements Node, Time {
             .map(Map.Entry::getValue)
             .findFirst()
             .orElse("");
-    if (line.equals("ip -o addr show")) {
+    if (line.startsWith("ip -o addr show")) {
       return new Output(0, show());
     }
     if (line.startsWith("ip addr")) {
@@ -105,7 +106,8 @@ public final class FakeNode implements Node, Time {
     String nic = command.get(5);
     boolean known = held.removeIf(h -> h.cidr().equals(cidr) && h.nic().equals(nic));
     if (!command.get(2).equals("del")) {
-      held.add(new Held(nic, cidr, "", command.size() == 6));
+      String label = command.contains("label") ? command.getLast() : "";
+      held.add(new Held(nic, cidr, label));
       return true;
     }
     return known;
@@ -115,8 +117,8 @@ public final class FakeNode implements Node, Time {
     var text = new StringBuilder();
     for (Held h : held) {
       text.append(
-          "1: %s    inet %s scope global %s\\       valid_lft %s preferred_lft forever%n"
-              .formatted(h.nic(), h.cidr(), h.nic(), h.permanent() ? "forever" : "3sec"));
+          "1: %s    inet %s scope global %s\\       valid_lft forever preferred_lft forever%n"
+              .formatted(h.nic(), h.cidr(), h.label().isEmpty() ? h.nic() : h.label()));
     }
     return text.toString();
   }
@@ -149,9 +151,12 @@ public final class FakeNode implements Node, Time {
   public List<Link> links() {
     Map<String, List<String>> byNic = new TreeMap<>();
     held.forEach(h -> byNic.computeIfAbsent(h.nic(), nic -> new ArrayList<>()).add(h.cidr()));
-    return byNic.entrySet().stream()
-        .map(nic -> new Link(nic.getKey(), true, nic.getKey().equals("lo"), null, nic.getValue()))
-        .toList();
+    return Bridge.withoutCopies(
+        byNic.entrySet().stream()
+            .map(
+                nic ->
+                    new Link(nic.getKey(), true, nic.getKey().equals("lo"), null, nic.getValue()))
+            .toList());
   }
 
   @Override

@@ -188,6 +188,17 @@ class RedirectTest {
     assertThat(redirect.standsIn(look(TEXT, here, false))).isEqualTo(standsIn);
   }
 
+  @Test
+  void apiServerStandsInWhileTheFirstNetworkIsDead() {
+    // Given
+    String dead = "vrrp_instance 198.51.100.100 {\n    unicast_src_ip 198.51.100.11\n}\n";
+    node.answers.put("192.0.2.11:6443/", API);
+
+    // Then
+    String text = TEXT.replace("vrrp_instance", dead + "vrrp_instance");
+    assertThat(redirect.standsIn(look(text, false, false))).isTrue();
+  }
+
   private void rounds(int count, boolean balanced) {
     for (int round = 0; round < count; round++) {
       redirect.next(look(TEXT, balanced, false));

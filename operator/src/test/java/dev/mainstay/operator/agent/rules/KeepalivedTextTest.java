@@ -46,7 +46,7 @@ class KeepalivedTextTest {
                 Map.of(),
                 new WakeUpConfig(6443, 6443, List.of(instance))));
     assertThat(text.peers()).containsExactly("192.0.2.11", "192.0.2.13");
-    assertThat(text.ownAddress()).contains("192.0.2.12");
+    assertThat(text.ownAddresses()).containsExactly("192.0.2.12");
   }
 
   @Test

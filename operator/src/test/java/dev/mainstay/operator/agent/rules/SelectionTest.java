@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which addresses in the output of {@code ip -o addr show} the agent removes. */
 class SelectionTest {
@@ -41,17 +42,19 @@ class SelectionTest {
     assertThat(new Selection.Strays(ADDRESS).includes(held.getFirst())).isEqualTo(stray);
   }
 
-  /** A switchover adds an address with a lifetime before keepalived does. */
   @ParameterizedTest
-  @CsvSource({"forever, true", "3sec, false"})
-  void addressWithLifetimeIsNoStray(String lifetime, boolean stray) {
+  @ValueSource(strings = {"forever", "3sec"})
+  void leftoversAndStraysAreFoundWithAnyLifetime(String lifetime) {
     // Given
     String line =
-        "2: eth0    inet 192.0.2.100/32 scope global eth0\\       valid_lft %1$s preferred_lft %1$s"
+        "2: eth0    inet 192.0.2.100/32 scope global dynamic eth0:ms0\\       valid_lft %1$s"
             .formatted(lifetime);
 
+    // When
+    Held held = Held.parse(line).getFirst();
+
     // Then
-    assertThat(new Selection.Strays(ADDRESS).includes(Held.parse(line).getFirst()))
-        .isEqualTo(stray);
+    assertThat(new Selection.Strays(ADDRESS).includes(held)).isTrue();
+    assertThat(new Selection.Leftovers(List.of(), ":ms0").includes(held)).isTrue();
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class AdoptedAddressTest {
   /** API server, answer port and health port of one node. */
-  private static final String SERVERS =
+  static final String SERVERS =
       """
       defaults
           mode http

@@ -183,18 +183,17 @@ class RedirectedPortTest {
                   add rule ip nat pre tcp dport 6443 dnat to :1'
                 healthy
                 agent
-                ask pod 192.0.2.7 443
+                ask pod 192.0.2.11 443
                 ask client 192.0.2.100
-                # The same source port goes to both ports, one after the other.
-                ip netns exec client nft 'add table ip nat
-                  add chain ip nat post { type nat hook postrouting priority 100; }
-                  add rule ip nat post meta l4proto tcp snat to :40000'
-                for port in 6443 9440 6443; do ask client 192.0.2.100 $port; done
+                # These source ports were used for port 6443 a moment ago.
+                ip netns exec client sh -c \\
+                  'mount -t proc proc /mnt; echo 2000 2003 >/mnt/sys/net/ipv4/ip_local_port_range'
+                ip netns exec node nft add element ip mainstay_0 flows \\
+                  "{ $(seq -s , -f '192.0.2.100 . 192.0.2.50 . %g' 2000 2003) }"
+                ask client 192.0.2.100 9440
                 """))
         .containsExactly(
-            "pod 192.0.2.7 balancer",
-            "client 192.0.2.100 balancer",
-            "client 192.0.2.100 balancer",
+            "pod 192.0.2.11 balancer",
             "client 192.0.2.100 balancer",
             "client 192.0.2.100 balancer");
   }

@@ -1,0 +1,87 @@
+#include "lifetime.h"
+
+#include <arpa/inet.h>
+#include <linux/if_addr.h>
+#include <linux/rtnetlink.h>
+#include <net/if.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <time.h>
+#include <unistd.h>
+
+#define FOREVER UINT32_MAX
+
+/* Each renewal wakes every program of the node that watches addresses. */
+enum { RENEW_SECONDS = 5 };
+
+enum { MAX_ADDRESSES = 8, KEEPALIVED_PROTOCOL = 18 };
+
+struct request {
+  struct nlmsghdr header;
+  struct ifaddrmsg address;
+  char attributes[64];
+};
+
+static void append(struct request *request, unsigned short type, const void *value, size_t size) {
+  struct rtattr head = {.rta_len = (unsigned short)RTA_LENGTH(size), .rta_type = type};
+  char *end = (char *)request + request->header.nlmsg_len;
+  memcpy(end, &head, sizeof head);
+  memcpy(end + sizeof head, value, size);
+  request->header.nlmsg_len += RTA_SPACE(size);
+}
+
+/*
+ * Returns 1 if the interface has the address. The kernel treats a request to change a missing IPv4 address as one to
+ * add it, and keepalived may remove the address just after we have looked. So the request also asks to join the
+ * address as a multicast group. The kernel ignores that for an address that exists, and refuses it for a new one.
+ */
+static int change(int fd, struct in_addr address, const char *interface, uint32_t seconds) {
+  struct request request = {
+      .header = {.nlmsg_len = NLMSG_LENGTH(sizeof request.address),
+                 .nlmsg_type = RTM_NEWADDR,
+                 .nlmsg_flags = NLM_F_REQUEST | NLM_F_REPLACE | NLM_F_ACK},
+      .address = {.ifa_family = AF_INET, .ifa_prefixlen = 32, .ifa_index = if_nametoindex(interface)}};
+  uint32_t flags = IFA_F_MCAUTOJOIN;
+  struct ifa_cacheinfo lifetime = {.ifa_prefered = seconds, .ifa_valid = seconds};
+  uint8_t protocol = strcmp(interface, "lo") == 0 ? 0 : KEEPALIVED_PROTOCOL; /* a change would erase it */
+  append(&request, IFA_LOCAL, &address, sizeof address);
+  append(&request, IFA_FLAGS, &flags, sizeof flags);
+  append(&request, IFA_CACHEINFO, &lifetime, sizeof lifetime);
+  append(&request, IFA_PROTO, &protocol, sizeof protocol);
+
+  struct {
+    struct nlmsghdr header;
+    struct nlmsgerr result;
+  } answer;
+  return send(fd, &request, request.header.nlmsg_len, 0) > 0 &&
+         recv(fd, &answer, sizeof answer, MSG_DONTWAIT) == sizeof answer && answer.result.error == 0;
+}
+
+void renew_addresses(const char *configuration, int forever) {
+  static time_t due[MAX_ADDRESSES];
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  FILE *file = fopen(configuration, "re");
+  if (file == NULL) {
+    return;
+  }
+  int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
+  uint32_t seconds = FOREVER;
+  char line[512], text[INET_ADDRSTRLEN], interface[IF_NAMESIZE];
+  struct in_addr address;
+  /* The lifetime stands before the addresses, and all of them stand in the comments at the top. */
+  for (int i = 0; i < MAX_ADDRESSES && fgets(line, sizeof line, file) != NULL && line[0] == '#';) {
+    sscanf(line, "# mainstay lifetime seconds=%u", &seconds);
+    if (sscanf(line, "# mainstay instance address=%15[0-9.]/32 interface=%15s", text, interface) == 2 &&
+        inet_pton(AF_INET, text, &address) == 1) {
+      if (now.tv_sec >= due[i] && change(fd, address, interface, forever ? FOREVER : seconds)) {
+        due[i] = now.tv_sec + RENEW_SECONDS;
+      }
+      i++;
+    }
+  }
+  close(fd);
+  fclose(file);
+}

@@ -1,0 +1,29 @@
+# shellcheck shell=bash
+# For tests of the virtual IP's lifetime. Sourced after nodes.sh and agents.sh.
+
+# lifetime NODE: none, forever or limited
+lifetime() {
+  case $(ip -n "$1" -o addr show to 192.0.2.100) in
+    "") echo none ;;
+    *dynamic*) echo limited ;;
+    *) echo forever ;;
+  esac
+}
+
+# await COMMAND OUTPUT: prints nothing if the command gives this output within 30 seconds
+await() {
+  for _ in $(seq 150); do
+    [ "$(eval "$1")" != "$2" ] || return 0
+    sleep 0.2
+  done
+  echo "'$1' gives '$(eval "$1")' and not '$2'"
+}
+
+# kill_on NODE [PROGRAM]: SIGKILL to all processes of the node, or to those of one program
+kill_on() {
+  local pid pids=()
+  for pid in $(ip netns pids "$1"); do
+    [ "${2:-$(<"/proc/$pid/comm")}" != "$(<"/proc/$pid/comm")" ] || pids+=("$pid")
+  done
+  kill -KILL "${pids[@]}"
+}
