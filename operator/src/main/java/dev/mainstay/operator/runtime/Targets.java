@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,8 @@ final class Targets {
 
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+  private static final Pattern PORT = Pattern.compile(":(\\d{1,5})$");
 
   private final Path file;
   private final ObjectMapper json;
@@ -171,6 +175,14 @@ final class Targets {
             status.ports().answer(),
             status.ports().status(),
             nodes,
-            candidates));
+            candidates,
+            clientPort(status)));
+  }
+
+  /** The port of {@code status.endpoint}; 0 if that is missing or damaged. */
+  private static int clientPort(ControlPlaneEndpointStatus status) {
+    Matcher port = PORT.matcher(Objects.requireNonNullElse(status.endpoint(), ""));
+    int number = port.find() ? Integer.parseInt(port.group(1)) : 0;
+    return number <= 65_535 ? number : 0;
   }
 }

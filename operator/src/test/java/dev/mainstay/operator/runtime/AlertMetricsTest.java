@@ -153,7 +153,7 @@ class AlertMetricsTest {
         var etcd = FakeEtcd.of(Mode.UP);
         var watches = watches()) {
       observer.watch(
-          List.of(new EndpointTargets("main", List.of("127.0.0.1"), 9, 9, Map.of(), Map.of())));
+          List.of(new EndpointTargets("main", List.of("127.0.0.1"), 9, 9, Map.of(), Map.of(), 0)));
       watches.update(List.of(watch(etcd)));
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))

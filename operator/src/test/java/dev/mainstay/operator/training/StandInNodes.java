@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -43,12 +45,14 @@ final class StandInNodes implements AutoCloseable {
 
   private final ObjectStore objects;
   private final int count;
+  private final StandInClientPort clients;
   private final List<HttpServer> servers = new ArrayList<>();
   private final Set<Integer> configured = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private volatile Consumer<ObjectNode> edit = report -> {};
 
   StandInNodes(ObjectStore objects, int count, int apiPort, int etcdPort)
-      throws IOException, InterruptedException {
+      throws IOException, GeneralSecurityException, InterruptedException {
     this.objects = objects;
     this.count = count;
     objects.watch(this::onChange);
@@ -83,6 +87,7 @@ final class StandInNodes implements AutoCloseable {
            "spec": {"nodeName": "cp-%1$d"}, "status": {"hostIP": "127.0.0.%1$d"}}"""
               .formatted(i));
     }
+    clients = new StandInClientPort(VIRTUAL_IP, 8443);
     int slot = serve();
     // The agents answer from the start, so the endpoint must already have their ports. A new
     // endpoint would not get these ports, because another program uses them.
@@ -111,9 +116,15 @@ final class StandInNodes implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
+    clients.close();
     stop();
     threads.shutdownNow();
+  }
+
+  /** Changes each report before it is sent. */
+  void editReports(Consumer<ObjectNode> change) {
+    edit = change;
   }
 
   private void stop() {
@@ -246,6 +257,7 @@ final class StandInNodes implements AutoCloseable {
         .put("name", "eth0")
         .putArray("addresses")
         .add("127.0.0." + node + "/8");
+    edit.accept(report);
     return report.toString();
   }
 }

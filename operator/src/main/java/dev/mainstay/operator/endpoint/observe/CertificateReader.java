@@ -27,12 +27,14 @@ final class CertificateReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int IP_ADDRESS = 7; // GeneralName's tag in RFC 5280
 
-  private final SSLContext tls;
+  private final SSLContext tls = acceptingAll();
 
-  CertificateReader() {
+  /** For connections on which nothing is sent. */
+  static SSLContext acceptingAll() {
     try {
-      tls = SSLContext.getInstance("TLS");
+      SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, new TrustManager[] {new Onlooker()}, null);
+      return tls;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has TLS", e);
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
@@ -102,6 +104,14 @@ public final class EndpointObserver implements AutoCloseable {
     return seen == null ? EndpointView.NOTHING : seen.view();
   }
 
+  /** Asks the agent of a node that is not watched, once. Empty if it gives no report. */
+  public Optional<NodeReport> ask(String address, int statusPort) {
+    return fetcher
+        .text(address, statusPort, "/status")
+        .flatMap(new ReportReader(fetcher)::read)
+        .map(NodeReport.Answer::report);
+  }
+
   /** Whether no address has moved or stopped answering recently. */
   public synchronized boolean calm() {
     Instant then = clock.instant().minus(CALM);
@@ -121,6 +131,7 @@ public final class EndpointObserver implements AutoCloseable {
   private final class Watched {
     private final String endpoint;
     private final Map<String, VipProber> probers = new HashMap<>();
+    private final Map<String, PortProber> portProbers = new HashMap<>();
     private final Map<String, NodePoller> pollers = new HashMap<>();
     private final Deque<Transition> transitions = new ArrayDeque<>();
 
@@ -172,6 +183,31 @@ public final class EndpointObserver implements AutoCloseable {
                           fetcher,
                           clock,
                           this::nodeChanged)));
+      aimAtClientPort(t.clientPort());
+    }
+
+    private void aimAtClientPort(int port) {
+      Map<String, VipProber> wanted = new HashMap<>();
+      if (port > 0) {
+        probers.forEach((key, prober) -> wanted.put(key + " " + port, prober));
+      }
+      drop(portProbers, wanted.keySet());
+      wanted.forEach(
+          (key, prober) ->
+              portProbers.computeIfAbsent(
+                  key,
+                  k ->
+                      new PortProber(
+                          new InetSocketAddress(address(key), port),
+                          prober::holder,
+                          threads,
+                          clock,
+                          nanos,
+                          () -> onChange.accept(endpoint))));
+    }
+
+    private static String address(String key) {
+      return key.substring(0, key.indexOf(' '));
     }
 
     private void nodeChanged() {
@@ -212,16 +248,19 @@ public final class EndpointObserver implements AutoCloseable {
 
     EndpointView view() {
       Map<String, EndpointView.AddressView> addresses = new HashMap<>();
-      probers.forEach((key, p) -> addresses.put(key.substring(0, key.indexOf(' ')), p.view()));
+      probers.forEach((key, p) -> addresses.put(address(key), p.view()));
+      Map<String, PortCheck> ports = new HashMap<>();
+      portProbers.forEach((key, p) -> p.check(self).ifPresent(c -> ports.put(address(key), c)));
       Map<String, NodeSight> nodes = new HashMap<>();
       pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
       synchronized (transitions) {
-        return new EndpointView(addresses, nodes, List.copyOf(transitions));
+        return new EndpointView(addresses, nodes, List.copyOf(transitions), ports);
       }
     }
 
     void close() {
       drop(probers, List.of());
+      drop(portProbers, List.of());
       drop(pollers, List.of());
     }
 

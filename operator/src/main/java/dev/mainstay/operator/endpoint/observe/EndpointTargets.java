@@ -13,6 +13,7 @@ import java.util.Map;
  * @param nodes address by node name
  * @param candidates by virtual IP, nodes that may hold it, the highest priority first; empty if an
  *     older version saved the targets
+ * @param clientPort port that clients use on the virtual IPs; 0 if it is not known
  */
 public record EndpointTargets(
     String endpoint,
@@ -20,7 +21,8 @@ public record EndpointTargets(
     int answerPort,
     int statusPort,
     Map<String, String> nodes,
-    Map<String, List<String>> candidates) {
+    Map<String, List<String>> candidates,
+    int clientPort) {
   public EndpointTargets {
     addresses = List.copyOf(addresses);
     nodes = Map.copyOf(nodes);

@@ -14,17 +14,28 @@ import org.jspecify.annotations.Nullable;
  * @param addresses by virtual IP
  * @param nodes by node name
  * @param transitions newest last, at most {@link EndpointObserver#KEPT}
+ * @param clientPorts by virtual IP that answers
  */
 public record EndpointView(
     Map<String, AddressView> addresses,
     Map<String, NodeSight> nodes,
-    List<Transition> transitions) {
+    List<Transition> transitions,
+    Map<String, PortCheck> clientPorts) {
   public static final EndpointView NOTHING = new EndpointView(Map.of(), Map.of(), List.of());
 
   public EndpointView {
     addresses = Map.copyOf(addresses);
     nodes = Map.copyOf(nodes);
     transitions = List.copyOf(transitions);
+    clientPorts = Map.copyOf(clientPorts);
+  }
+
+  /** A view in which the clients' port is not probed. */
+  public EndpointView(
+      Map<String, AddressView> addresses,
+      Map<String, NodeSight> nodes,
+      List<Transition> transitions) {
+    this(addresses, nodes, transitions, Map.of());
   }
 
   /** By node, the API server's URL in its kubelet.conf; including agents that do not report now. */

@@ -19,13 +19,15 @@ import java.util.TreeSet;
  *     the last poll
  * @param heard nodes that reported recently. An address missing from such a node's claims and
  *     kernel is not on that node
+ * @param clientPorts by virtual IP that answers; empty from an older replica
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HolderSight(
     Map<String, String> answers,
     Map<String, Set<String>> claims,
     Map<String, Set<String>> kernels,
-    Set<String> heard) {
+    Set<String> heard,
+    Map<String, PortCheck> clientPorts) {
   public static final HolderSight NOTHING = new HolderSight(Map.of(), Map.of(), Map.of(), Set.of());
 
   private static final Duration FRESH = Duration.ofMillis(1500);
@@ -35,11 +37,21 @@ public record HolderSight(
     claims = claims == null ? Map.of() : Map.copyOf(claims);
     kernels = kernels == null ? Map.of() : Map.copyOf(kernels);
     heard = heard == null ? Set.of() : Set.copyOf(heard);
+    clientPorts = clientPorts == null ? Map.of() : Map.copyOf(clientPorts);
+  }
+
+  /** A sight that concerns only the holders. */
+  public HolderSight(
+      Map<String, String> answers,
+      Map<String, Set<String>> claims,
+      Map<String, Set<String>> kernels,
+      Set<String> heard) {
+    this(answers, claims, kernels, heard, Map.of());
   }
 
   /** The same with what another source claims. */
   public HolderSight withClaims(Map<String, Set<String>> others) {
-    return new HolderSight(answers, others, kernels, heard);
+    return new HolderSight(answers, others, kernels, heard, clientPorts);
   }
 
   static HolderSight of(EndpointView view, Instant now) {
@@ -69,6 +81,6 @@ public record HolderSight(
                 }
               }
             });
-    return new HolderSight(view.answers(), claims, kernels, heard);
+    return new HolderSight(view.answers(), claims, kernels, heard, view.clientPorts());
   }
 }

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.kube.LoopGuard;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -40,6 +41,12 @@ final class VipProber implements AutoCloseable {
     this.round = new LoopGuard("questions to " + address);
     // A virtual thread would need twice the CPU, because other threads wake it.
     Thread.ofPlatform().daemon().name("vip-prober").start(this::rounds);
+  }
+
+  /** The node that answers now. */
+  Optional<String> holder() {
+    AddressView now = view();
+    return Optional.ofNullable(now.holder()).filter(node -> now.answering());
   }
 
   AddressView view() {

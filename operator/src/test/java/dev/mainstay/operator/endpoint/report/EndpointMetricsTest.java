@@ -60,7 +60,8 @@ class EndpointMetricsTest {
       int port = address.getAddress().getPort();
       observer.watch(
           List.of(
-              new EndpointTargets("main", List.of("127.0.0.1"), port, port, Map.of(), Map.of())));
+              new EndpointTargets(
+                  "main", List.of("127.0.0.1"), port, port, Map.of(), Map.of(), 0)));
 
       // Then
       Awaitility.await()

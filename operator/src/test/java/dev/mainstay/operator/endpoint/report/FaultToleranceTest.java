@@ -142,7 +142,7 @@ class FaultToleranceTest {
   private static EndpointTargets targets(String endpoint, String... nodes) {
     Map<String, String> addresses = new HashMap<>();
     Stream.of(nodes).forEach(node -> addresses.put(node, "127.0.0.1"));
-    return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of());
+    return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0);
   }
 
   private static EndpointView view(Map<String, NodeSight> sights, String... addresses) {
