@@ -20,7 +20,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "11c9a3885c"
+        mainstay.dev/config-hash: "b6cf93fac7"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -46,6 +46,7 @@ spec:
       - args:
         - "manager"
         - "--prometheusHTTPServer=127.0.0.1:9445"
+        - "--config-file=/etc/mainstay/router-ids/$(vip_nodename).json"
         env:
         - name: "vip_nodename"
           valueFrom:
@@ -81,11 +82,6 @@ spec:
           value: "true"
         - name: "bgp_as"
           value: "64512"
-        - name: "bgp_routerid"
-          valueFrom:
-            fieldRef:
-              apiVersion: "v1"
-              fieldPath: "status.hostIP"
         - name: "bgp_peers"
           value: "192.0.2.1:64513::false,192.0.2.2:64513:$(PASSWORD_1):false"
         - name: "bgp_hold_time"
@@ -133,6 +129,10 @@ spec:
           seccompProfile:
             type: "RuntimeDefault"
         terminationMessagePolicy: "FallbackToLogsOnError"
+        volumeMounts:
+        - mountPath: "/etc/mainstay/router-ids"
+          name: "router-ids"
+          readOnly: true
       dnsPolicy: "Default"
       enableServiceLinks: false
       hostAliases:
@@ -145,5 +145,10 @@ spec:
       terminationGracePeriodSeconds: 10
       tolerations:
       - operator: "Exists"
+      volumes:
+      - configMap:
+          defaultMode: 420
+          name: "mainstay-main-vip-bgp"
+        name: "router-ids"
   updateStrategy:
     type: "OnDelete"

@@ -75,6 +75,14 @@ public final class ConfigMaps {
         .build();
   }
 
+  /** Settings of kube-vip that differ between the nodes. This ConfigMap is changed in place. */
+  public static ConfigMap bgp(ChildSettings settings, Map<String, String> files) {
+    return new ConfigMapBuilder()
+        .withMetadata(metadata(settings, Names.vip(settings.endpoint()) + "-bgp", "bgp").build())
+        .withData(new TreeMap<>(files))
+        .build();
+  }
+
   /** Key of one node's text in the ConfigMap of {@link #vip}. */
   public static String vipKey(String node) {
     return node + VIP_SUFFIX;

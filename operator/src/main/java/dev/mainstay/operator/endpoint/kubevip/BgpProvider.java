@@ -1,7 +1,6 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.field;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.api.v1alpha1.KubeVip.Peer;
@@ -53,7 +52,13 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
   @Override
   public Map<Component, Workload> workloads(
       EndpointPlan plan, Map<String, String> texts, ChildSettings settings) {
-    return KubeVipDaemonSet.all(plan, texts, settings, image, group -> environment(settings));
+    return KubeVipDaemonSet.all(
+        plan,
+        texts,
+        settings,
+        image,
+        group -> environment(settings),
+        set -> RouterIds.addTo(set, plan, settings));
   }
 
   @Override
@@ -62,6 +67,10 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
     return Group.nodes(plan, texts);
   }
 
+  /**
+   * {@code bgp_sourceip} is not set. A router on another network than the InternalIP's expects the
+   * session, and the next hop, from the node's address on that network.
+   */
   private List<EnvVar> environment(ChildSettings settings) {
     int answers = new PortSlot(settings.slot()).answerPort();
     List<EnvVar> environment = new ArrayList<>();
@@ -81,7 +90,6 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
             env("vip_leaderelection", "false"),
             env("bgp_enable", "true"),
             env("bgp_as", Long.toString(bgp.asn())),
-            field("bgp_routerid", "status.hostIP"),
             env("bgp_peers", String.join(",", peers)),
             env("bgp_hold_time", Integer.toString(bgp.holdTimeSeconds())),
             env("bgp_keepalive_interval", Integer.toString(bgp.holdTimeSeconds() / 3)),

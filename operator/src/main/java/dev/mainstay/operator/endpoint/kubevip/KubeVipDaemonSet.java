@@ -44,18 +44,21 @@ final class KubeVipDaemonSet {
    *
    * @param texts configurations of the nodes
    * @param mode settings that say how kube-vip moves or announces the addresses of a group
+   * @param workload makes the workload of each DaemonSet
    */
   static Map<Component, Workload> all(
       EndpointPlan plan,
       Map<String, String> texts,
       ChildSettings settings,
       String image,
-      Function<Group, List<EnvVar>> mode) {
+      Function<Group, List<EnvVar>> mode,
+      Function<DaemonSet, Workload> workload) {
     Map<Component, Workload> workloads = new TreeMap<>();
     for (Group group : Group.of(plan, texts)) {
       List<EnvVar> environment = new ArrayList<>(environment(settings, plan, group));
       environment.addAll(mode.apply(group));
-      workloads.put(group.component(), Workload.of(daemonSet(settings, image, group, environment)));
+      workloads.put(
+          group.component(), workload.apply(daemonSet(settings, image, group, environment)));
     }
     return workloads;
   }

@@ -61,7 +61,7 @@ public final class KubeVipProvider implements Provider {
   public Map<Component, Workload> workloads(
       EndpointPlan plan, Map<String, String> texts, ChildSettings settings) {
     return KubeVipDaemonSet.all(
-        plan, texts, settings, image, group -> environment(settings, group));
+        plan, texts, settings, image, group -> environment(settings, group), Workload::of);
   }
 
   /** While nodes change from keepalived, its pods have the addresses as well. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -53,6 +54,26 @@ class BgpProviderTest {
     golden.expectNoOtherFiles();
     assertThat(provider.holding(seen, plan, texts))
         .containsExactly(Map.entry(Component.more("0-lo"), Set.of("cp-1", "cp-2")));
+  }
+
+  /** status.hostIP is IPv6 in some dual-stack clusters, and kube-vip does not start with that. */
+  @Test
+  void routerIdIsTheIpv4AddressOfEachNode() {
+    // Given
+    Snapshot seen = snapshot(ADDRESSES + BGP).build();
+    BgpProvider provider = provider(seen.spec());
+
+    // When
+    Workload kubeVip =
+        provider
+            .workloads(seen.plan(), provider.texts(seen, seen.plan()), SETTINGS)
+            .get(Component.more("0-lo"));
+
+    // Then
+    assertThat(Serialization.asYaml(kubeVip.daemonSet())).doesNotContain("status.hostIP");
+    assertThat(kubeVip.configs().getFirst().getData())
+        .containsOnlyKeys("cp-1.json", "cp-2.json")
+        .containsEntry("cp-2.json", "{\"BGPConfig\": {\"RouterID\": \"192.0.2.12\"}}\n");
   }
 
   @ParameterizedTest(name = "{0}")
