@@ -1,8 +1,10 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,17 @@ public record ChildSettings(
 
   /** The same for pods that run on these nodes only. */
   public ChildSettings seatedOnly(Set<String> nodes) {
+    return placed(null, nodes);
+  }
+
+  /** The same for pods that run on these nodes as well. */
+  public ChildSettings alsoSeated(Collection<String> nodes) {
+    Set<String> all = new TreeSet<>(seated);
+    all.addAll(nodes);
+    return placed(nodeSelector, all);
+  }
+
+  private ChildSettings placed(@Nullable Map<String, String> selector, Set<String> nodes) {
     return new ChildSettings(
         endpoint,
         namespace,
@@ -50,7 +63,7 @@ public record ChildSettings(
         vipImage,
         keepalived,
         maxConnections,
-        null,
+        selector,
         nodes,
         caHash,
         pullSecrets);
