@@ -2,9 +2,10 @@ package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,34 +17,46 @@ import java.util.TreeSet;
 final class Kept {
   private Kept() {}
 
-  /** By node, the addresses that it keeps until a kube-vip has them. */
-  static Map<String, Set<String>> of(Snapshot seen) {
+  /**
+   * By node, the addresses that it keeps until a kube-vip has them. It keeps none whose network it
+   * lacks: nobody could reach it there, and the change would never end.
+   */
+  static Map<String, Set<String>> of(Snapshot seen, Connectivity links) {
     Map<String, Set<String>> kept = new TreeMap<>();
-    List<String> last =
-        seen.writtenVrrp().entrySet().stream()
-            .filter(entry -> NodeHead.runsVrrp(entry.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
     seen.writtenVrrp()
         .forEach(
             (node, text) -> {
               Set<String> addresses = new TreeSet<>();
               seen.addresses().stream()
+                  .filter(address -> !links.isOffline(node, address))
                   .filter(
                       address ->
                           NodeHead.keeps(text, address)
                               ? !kubeVipHas(seen, address)
                               // The other nodes hand their addresses over to this one by VRRP.
-                              : last.equals(List.of(node)))
+                              : keepaliveds(seen, links, address).equals(List.of(node)))
                   .forEach(addresses::add);
               kept.put(node, addresses);
             });
     return kept;
   }
 
-  /** Before kube-vip runs, an old report may still name the keepalived that has just ended. */
+  /** Nodes that still run keepalived on the network of this address. */
+  private static List<String> keepaliveds(Snapshot seen, Connectivity links, String address) {
+    return seen.writtenVrrp().entrySet().stream()
+        .filter(entry -> NodeHead.runsVrrp(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .filter(node -> !links.isOffline(node, address))
+        .toList();
+  }
+
+  /**
+   * Before kube-vip runs, an old report may still name the keepalived that has just ended. The
+   * answer on the address does not count, because none arrives while its network is dead.
+   */
   private static boolean kubeVipHas(Snapshot seen, String address) {
-    return seen.runsFurther()
-        && seen.holders().agreed().getOrDefault(address, Optional.empty()).isPresent();
+    HolderSight sight = seen.holders().own();
+    Set<String> kernels = sight.kernels().getOrDefault(address, Set.of());
+    return seen.runsFurther() && kernels.size() == 1 && kernels.equals(sight.claims().get(address));
   }
 }

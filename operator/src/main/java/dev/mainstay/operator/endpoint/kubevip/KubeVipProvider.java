@@ -7,15 +7,18 @@ import dev.mainstay.api.v1alpha1.KubeVip.Lease;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
+import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +57,11 @@ public final class KubeVipProvider implements Provider {
   @Override
   public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
     return NodeTexts.of(
-        plan, seen.generation(), seen.writtenVrrp(), Kept.of(seen), takeoverMillis(lease));
+        plan,
+        seen.generation(),
+        seen.writtenVrrp(),
+        Kept.of(seen, Connectivity.of(seen, plan)),
+        takeoverMillis(lease));
   }
 
   @Override
@@ -64,11 +71,20 @@ public final class KubeVipProvider implements Provider {
         plan, texts, settings, image, group -> environment(settings, group), Workload::of);
   }
 
-  /** While nodes change from keepalived, its pods have the addresses as well. */
+  /**
+   * While nodes change from keepalived, its pods have the addresses as well. A node without a
+   * network is not expected to run its kube-vip, which does not start then.
+   */
   @Override
   public Map<Component, Set<String>> holding(
       Snapshot seen, EndpointPlan plan, Map<String, String> texts) {
-    Map<Component, Set<String>> holding = Group.nodes(plan, texts);
+    Connectivity links = Connectivity.of(seen, plan);
+    Map<Component, Set<String>> holding = new TreeMap<>();
+    for (Group group : Group.of(plan, texts)) {
+      Set<String> nodes = new TreeSet<>(group.nodes());
+      nodes.removeIf(node -> !Collections.disjoint(links.excused(node), group.addresses()));
+      holding.put(group.component(), nodes);
+    }
     Set<String> former = new TreeSet<>();
     seen.writtenVrrp()
         .forEach(
@@ -81,6 +97,12 @@ public final class KubeVipProvider implements Provider {
       holding.put(Component.VIP, former);
     }
     return holding;
+  }
+
+  @Override
+  public Optional<Step> repair(
+      Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
+    return new LeaseRepair(seen, plan, state, memory).next(lease);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class Fitness {
   private final Map<Component, String> templates;
   private final String loadBalancerHash;
   private final Memory memory;
+  private final Connectivity links;
 
   /**
    * Forgets the ready times of pods that are gone.
@@ -67,6 +69,7 @@ final class Fitness {
     this.templates = templates;
     this.loadBalancerHash = ConfigHash.of(loadBalancer);
     this.memory = memory;
+    this.links = Connectivity.of(seen, seen.plan());
     memory.ready.retain(
         seen.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
   }
@@ -127,7 +130,14 @@ final class Fitness {
         : Optional.empty();
   }
 
-  /** Explains why a node could not hold every address of the endpoint now; empty if it could. */
+  Connectivity links() {
+    return links;
+  }
+
+  /**
+   * Explains why a node could not hold the addresses of the endpoint now; empty if it could. An
+   * address that the spec no longer has does not count, nor does one whose network the node lacks.
+   */
   String unfit(String name) {
     return unfit(name, address -> true);
   }
@@ -151,8 +161,11 @@ final class Fitness {
     if (report.vrrp().isEmpty()) {
       return "its %s has no configuration yet".formatted(provider);
     }
+    Set<String> expected = new HashSet<>(seen.addresses());
+    expected.removeAll(links.excused(name));
     String states =
         report.vrrp().stream()
+            .filter(vrrp -> expected.contains(vrrp.address()))
             .filter(vrrp -> addresses.test(vrrp.address()))
             .map(NodeReport.Vrrp::state)
             .filter(s -> !s.equals("MASTER") && !s.equals("BACKUP"))

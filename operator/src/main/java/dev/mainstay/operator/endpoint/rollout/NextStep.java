@@ -29,6 +29,7 @@ public final class NextStep {
   private final EndpointPlan plan;
   private final Rendering rendering;
   private final Fitness fitness;
+  private final NetworkFaults faults;
   private final RolloutStates states;
 
   /**
@@ -50,7 +51,8 @@ public final class NextStep {
     this.fitness =
         new Fitness(
             seen, provider.name(), holding.keySet(), templates, rendering.loadBalancer(), memory);
-    this.states = new RolloutStates(seen, templates, rendering, fitness, holding);
+    this.faults = NetworkFaults.of(seen, fitness.links(), memory);
+    this.states = new RolloutStates(seen, templates, rendering, fitness, holding, faults);
   }
 
   /**
@@ -114,7 +116,11 @@ public final class NextStep {
     if (ProviderChange.isPending(state) && !moving) {
       return instead(step);
     }
-    Map<String, Optional<String>> holders = seen.holders().agreed();
+    Optional<Step> repair = moving ? Optional.empty() : provider.repair(seen, plan, state, memory);
+    if (repair.isPresent()) {
+      return instead(repair.get());
+    }
+    Map<String, Optional<String>> holders = faults.served(seen.holders()).agreed();
     Switchovers.Decision decision =
         Switchovers.decide(
             new Switchovers.Input(
@@ -153,20 +159,22 @@ public final class NextStep {
     Predicate<String> held = address -> holders.getOrDefault(address, Optional.empty()).isPresent();
     Map<String, NodeReport> reports = seen.reports();
     return plan.instances().stream()
-        .limit(1)
         .flatMap(i -> i.candidates().stream())
+        .map(EndpointPlan.Candidate::node)
+        .distinct()
         .map(
-            c -> {
-              NodeSight sight = seen.view().nodes().get(c.node());
+            node -> {
+              NodeSight sight = seen.view().nodes().get(node);
               return new Switchovers.Candidate(
-                  c.node(),
+                  node,
                   sight != null && (sight.seen() != null || sight.failures() > 0),
-                  seen.cordoned(c.node()),
-                  fitness.unfit(c.node(), held),
-                  reports.containsKey(c.node()),
+                  seen.cordoned(node),
+                  fitness.unfit(node, held),
+                  reports.containsKey(node),
                   state.holding().keySet().stream()
-                      .filter(component -> state.runsOn(c.node(), component))
-                      .allMatch(component -> state.isNewest(component, c.node())));
+                      .filter(component -> state.runsOn(node, component))
+                      .allMatch(component -> state.isNewest(component, node)),
+                  fitness.links().excused(node));
             })
         .toList();
   }

@@ -195,6 +195,23 @@ final class Peers {
                                 .orElseGet(() -> Adoption.write(s, node))));
   }
 
+  /**
+   * A member whose agent has refused its only configuration gets the wanted one at once. It serves
+   * nothing until then, and the pods of the other nodes would wait for it for ever.
+   */
+  static Optional<Step> refusalsAnswered(RolloutState s) {
+    if (!s.contested().isEmpty() || leaversGone(s).isPresent()) {
+      return Optional.empty();
+    }
+    return members(s).stream()
+        .filter(node -> s.up(node) && !isCurrent(s, node) && s.refusesToStart(node))
+        // A change of the provider has its own order.
+        .filter(node -> NodeHead.runsVrrp(wanted(s, node)))
+        .map(node -> Adoption.write(s, node))
+        .filter(step -> !step.isPassive())
+        .findFirst();
+  }
+
   /** The next member that gets a new configuration. */
   static Optional<String> outdated(RolloutState s) {
     return Adoption.first(s, members(s).stream().filter(node -> !isCurrent(s, node)).toList());
@@ -238,6 +255,14 @@ final class Peers {
     }
     if (!seen.refused().isEmpty()) {
       return Optional.of(Refusal.of(s.endpoint(), node, seen.refused()));
+    }
+    if (!seen.heard()) {
+      return Optional.of(
+          new Wait(
+              EndpointReason.WAITING_FOR_AGENTS,
+              "Node %s does not report. Look whether the machine runs, at its vip pod, and at the"
+                      .formatted(node)
+                  + " network to its status port."));
     }
     return s.runs(node, written)
         ? Optional.empty()

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
+import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -39,6 +40,15 @@ public interface Provider {
    * addresses over before such a pod is replaced.
    */
   Map<Component, Set<String>> holding(Snapshot seen, EndpointPlan plan, Map<String, String> texts);
+
+  /**
+   * A step that gives an address back to its clients, where the program does not do that by itself.
+   * It comes before the steps of a roll-out.
+   */
+  default Optional<Step> repair(
+      Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
+    return Optional.empty();
+  }
 
   /**
    * Makes the old holder of a planned switchover give the addresses up, once the new one answers

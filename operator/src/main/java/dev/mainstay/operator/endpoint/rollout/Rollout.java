@@ -44,6 +44,7 @@ public final class Rollout {
             Rollout::moreRemoved,
             Peers::joinersTold,
             ProviderChange::next,
+            Peers::refusalsAnswered,
             Rollout::moreExist,
             // Without a holder, only a repair of these can help.
             s ->

@@ -20,8 +20,9 @@ import java.util.Set;
  * @param refusals by component, why the API server refuses to create its pods
  * @param pods pods of all three DaemonSets, being deleted or not
  * @param nodes selected nodes by name
- * @param holders nodes that hold an address of this endpoint now; they are changed last
- * @param soleHolders those of them that have an address which no other node has
+ * @param holders nodes that hold an address of this endpoint now; they are changed last. This and
+ *     the next three leave out the addresses of {@link NetworkFaults}
+ * @param soleHolders nodes that have an address which no other node has
  * @param doubt why it is uncertain who holds an address; empty when it is not
  * @param contested by virtual IP that several nodes have, these nodes; {@code doubt} describes the
  *     same for people
@@ -187,6 +188,12 @@ public record RolloutState(
   public boolean runs(String node, String text) {
     Node seen = nodes.get(node);
     return seen != null && seen.vrrpHash().filter(ConfigHash.of(text)::equals).isPresent();
+  }
+
+  /** Whether the node's agent has no configuration, because it refuses the written one. */
+  boolean refusesToStart(String node) {
+    Node seen = nodes.get(node);
+    return seen != null && seen.heard() && !seen.runsVrrp() && !seen.refused().isEmpty();
   }
 
   boolean heard(String node) {

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
+import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
@@ -28,13 +29,18 @@ final class RolloutStates {
   private final Rendering rendering;
   private final Fitness fitness;
   private final Map<Component, Set<String>> holding;
+  private final Holders served;
+  private final Holders movable;
 
   RolloutStates(
       Snapshot seen,
       Map<Component, String> templates,
       Rendering rendering,
       Fitness fitness,
-      Map<Component, Set<String>> holding) {
+      Map<Component, Set<String>> holding,
+      NetworkFaults faults) {
+    this.served = faults.served(seen.holders());
+    this.movable = faults.movable(seen.holders());
     this.holding = holding;
     this.seen = seen;
     this.templates = templates;
@@ -57,8 +63,8 @@ final class RolloutStates {
         templates,
         damaged,
         // A new address has no holder before its configuration is written.
-        seen.holders().doubt(seen::isConfigured).map(Line::message).orElse(""),
-        seen.holders().contested(),
+        movable.doubt(seen::isConfigured).map(Line::message).orElse(""),
+        movable.contested(),
         owned(),
         rendering.nodes());
   }
@@ -81,8 +87,8 @@ final class RolloutStates {
         seen.refusals(),
         pods,
         nodes,
-        seen.holders().nodes(),
-        seen.holders().soleNodes(),
+        movable.nodes(),
+        served.soleNodes(),
         doubt,
         contested,
         owned,
@@ -101,7 +107,7 @@ final class RolloutStates {
     if (seen.former().kubeVip() != null || seen.runsFurther()) {
       return owned;
     }
-    for (HolderViews views : seen.holders().views()) {
+    for (HolderViews views : served.views()) {
       Set<String> nodes = seen.former().of(views.address());
       if (!nodes.isEmpty() && views.claims().isEmpty()) {
         String answers = views.holder().orElse("");

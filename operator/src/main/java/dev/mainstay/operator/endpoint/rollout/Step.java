@@ -87,12 +87,23 @@ public sealed interface Step {
    * @param successor node that gets them
    * @param seconds for which nobody else gets them, so that the successor has time to look
    * @param retrySeconds after which a kube-vip looks at its Lease again
+   * @param planned whether it is a switchover; otherwise the old holder has failed
    */
   record PassLeases(
-      Map<String, Map<String, String>> pods, String successor, int seconds, int retrySeconds)
+      Map<String, Map<String, String>> pods,
+      String successor,
+      int seconds,
+      int retrySeconds,
+      boolean planned)
       implements Step {
     public PassLeases {
       pods = Map.copyOf(pods);
+    }
+
+    /** For a switchover. */
+    public PassLeases(
+        Map<String, Map<String, String>> pods, String successor, int seconds, int retrySeconds) {
+      this(pods, successor, seconds, retrySeconds, true);
     }
   }
 

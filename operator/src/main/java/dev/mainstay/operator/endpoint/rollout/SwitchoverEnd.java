@@ -147,6 +147,14 @@ public final class SwitchoverEnd {
       return refusal(
           in, asked, "which is cordoned and would hand over again at once. Uncordon it first");
     }
+    Optional<String> offline =
+        in.holders().keySet().stream().filter(candidate.get().offline()::contains).findFirst();
+    if (offline.isPresent()) {
+      return refusal(
+          in,
+          asked,
+          "which has no link to the network of %s. Repair that first".formatted(offline.get()));
+    }
     return candidate.get().unfit().isEmpty()
         ? Optional.empty()
         : refusal(

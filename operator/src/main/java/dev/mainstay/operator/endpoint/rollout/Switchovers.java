@@ -9,9 +9,11 @@ import dev.mainstay.operator.status.EndpointReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ public final class Switchovers {
    * @param unfit why it could not take over now, or empty
    * @param heard whether it reported recently
    * @param current whether its keepalived pod has the newest template
+   * @param offline virtual IPs whose network it lacks; it can still take the others
    */
   public record Candidate(
       String node,
@@ -70,7 +73,19 @@ public final class Switchovers {
       boolean cordoned,
       String unfit,
       boolean heard,
-      boolean current) {}
+      boolean current,
+      Set<String> offline) {
+    /** A node that has all networks. */
+    public Candidate(
+        String node,
+        boolean polled,
+        boolean cordoned,
+        String unfit,
+        boolean heard,
+        boolean current) {
+      this(node, polled, cordoned, unfit, heard, current, Set.of());
+    }
+  }
 
   /**
    * The decision.
@@ -136,15 +151,22 @@ public final class Switchovers {
     String from = due.get().node();
     Cause cause = due.get().cause();
     if (last != null && failedLately(in, last, from, cause)) {
-      String why = Optional.ofNullable(last.message()).orElse("");
+      String why =
+          Optional.ofNullable(last.message()).orElse("")
+              + " Repair that. It is tried again after %d minutes, or at once with the annotation"
+                  .formatted(RETRY.toMinutes())
+              + " mainstay.dev/switchover=<node>."
+              + (cause == Cause.CORDONED ? " Or uncordon " + from + "." : "");
       return Decision.none(
           status(request, last), Optional.of(new Step.Stop(EndpointReason.SWITCHOVER_FAILED, why)));
     }
+    List<Candidate> reachable = reachable(in, from);
+    boolean noneIsCurrent = reachable.stream().noneMatch(Candidate::current);
     Optional<Candidate> target =
-        in.candidates().stream()
+        reachable.stream()
             .filter(c -> !c.node().equals(from) && c.unfit().isEmpty() && !in.drains(c))
             // If every other node holds addresses as well, none of them is new yet.
-            .filter(c -> cause != Cause.ROLL_OUT || c.current() || noneIsCurrent(in))
+            .filter(c -> cause != Cause.ROLL_OUT || c.current() || noneIsCurrent)
             .findFirst();
     // Addresses that it certainly holds can move, even if another address is in doubt.
     boolean agreed = in.holders().containsValue(Optional.of(from));
@@ -163,12 +185,23 @@ public final class Switchovers {
                               : "it is not certain who holds it"))));
     }
     SwitchoverRun next =
-        run(in, target.get().node(), cause, address -> from.equals(holder(in, address)));
+        run(in, target.get().node(), cause, address -> canPass(in, address, from, target.get()));
     return Decision.begin(new SwitchoverStatus(request, next), next);
   }
 
-  private static boolean noneIsCurrent(Input in) {
-    return in.candidates().stream().noneMatch(Candidate::current);
+  /**
+   * Candidates on a network on which this node holds an address, those with most networks first.
+   * What one of them cannot take goes to another one in the next switchover.
+   */
+  private static List<Candidate> reachable(Input in, String from) {
+    return in.candidates().stream()
+        .filter(c -> in.holders().keySet().stream().anyMatch(a -> canPass(in, a, from, c)))
+        .sorted(Comparator.comparingInt(c -> c.offline().size()))
+        .toList();
+  }
+
+  private static boolean canPass(Input in, String address, String from, Candidate to) {
+    return from.equals(holder(in, address)) && !to.offline().contains(address);
   }
 
   private static Optional<Step.HandOver> cordoned(Input in) {

@@ -92,6 +92,38 @@ class PeersTest {
             });
   }
 
+  /** A node that has lost its power is still Ready for forty seconds. */
+  @Test
+  void silentMemberIsNotBlamedOnKeepalived() {
+    // Given
+    FakeCluster cluster = formed("a", "b", "c");
+
+    // When
+    cluster.silent.add("c");
+
+    // Then
+    assertThat(cluster.next())
+        .isInstanceOfSatisfying(
+            Wait.class,
+            wait -> assertThat(wait.reason()).isEqualTo(EndpointReason.WAITING_FOR_AGENTS));
+  }
+
+  /** The written one was rendered by an older version, or has an address that was removed. */
+  @Test
+  void nodeThatRefusesToStartGetsTheWantedConfigurationBeforeAnyPodIsReplaced() {
+    // Given
+    FakeCluster cluster = formed("a", "b", "c");
+    cluster.written.put("c", cluster.text("c") + "# older\n");
+    cluster.running.remove("c");
+    cluster.refused.put("c", "WARNING - interface eth1 for vrrp_instance does not exist");
+
+    // When
+    cluster.want("v2");
+
+    // Then
+    assertThat(cluster.next()).isEqualTo(new WriteVrrp("c", cluster.text("c")));
+  }
+
   @Test
   void nodeThatDoesNotHearHolderStopsRollOut() {
     // Given

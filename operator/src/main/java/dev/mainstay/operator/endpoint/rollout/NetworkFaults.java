@@ -1,0 +1,85 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.operator.endpoint.facts.Holders;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.HolderSight;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Virtual IPs that a roll-out cannot protect, because their network has failed. It does not wait
+ * for them as long as the endpoint has another address that works.
+ *
+ * @param dead addresses that no node can serve
+ * @param unprotected these, and those that only one node can serve, so that nobody takes over
+ */
+record NetworkFaults(Set<String> dead, Set<String> unprotected) {
+  /** Much longer than two reports can disagree about an ordinary move. */
+  private static final Duration SPLIT = Duration.ofSeconds(10);
+
+  static NetworkFaults of(Snapshot seen, Connectivity links, Memory memory) {
+    Set<String> split = split(seen.holders(), links, memory);
+    Set<String> dead = links.leftOnFewerThan(1);
+    dead.addAll(split);
+    Set<String> unprotected = links.leftOnFewerThan(2);
+    unprotected.addAll(split);
+    return new NetworkFaults(
+        dead.containsAll(seen.addresses()) ? Set.of() : dead,
+        dead.containsAll(seen.addresses()) || seen.addresses().size() < 2 ? Set.of() : unprotected);
+  }
+
+  /**
+   * Addresses that every node has. A network may fail while its links stay up, as is usual with
+   * virtual machines. Then no keepalived hears another one.
+   */
+  private static Set<String> split(Holders holders, Connectivity links, Memory memory) {
+    Set<String> split = new TreeSet<>();
+    holders
+        .inSeveralKernels()
+        .forEach(
+            (address, nodes) -> {
+              if (nodes.containsAll(links.online().getOrDefault(address, Set.of()))) {
+                split.add(address);
+              }
+            });
+    boolean lasts =
+        !split.isEmpty()
+            && memory.spans.time(Memory.Span.HOLDER_IN_DOUBT, true).compareTo(SPLIT) >= 0;
+    return lasts ? split : Set.of();
+  }
+
+  /** What is known about the addresses that a node can serve. */
+  Holders served(Holders all) {
+    return without(all, dead);
+  }
+
+  /** What is known about the addresses that can move to another node. */
+  Holders movable(Holders all) {
+    return without(all, unprotected);
+  }
+
+  private static Holders without(Holders all, Set<String> addresses) {
+    HolderSight own = all.own();
+    return new Holders(
+        without(all.answers(), addresses),
+        new HolderSight(
+            without(own.answers(), addresses),
+            without(own.claims(), addresses),
+            without(own.kernels(), addresses),
+            own.heard()),
+        all.reporting(),
+        all.views().stream().filter(view -> !addresses.contains(view.address())).toList(),
+        all.replicas(),
+        all.dead());
+  }
+
+  private static <T> Map<String, T> without(Map<String, T> byAddress, Set<String> addresses) {
+    Map<String, T> left = new TreeMap<>(byAddress);
+    left.keySet().removeAll(addresses);
+    return left;
+  }
+}
