@@ -18,20 +18,13 @@ operator:
       memory: 128Mi
     limits:
       memory: 256Mi
-  # Both empty: one replica on every node with the label node-role.kubernetes.io/control-plane.
+  # One replica runs on every node with the label node-role.kubernetes.io/control-plane, unless one of
+  # these two chooses other nodes.
   nodeSelector: {}
   affinity: {}
-  tolerations:
-  - key: node-role.kubernetes.io/control-plane
-    operator: Exists
-  # What k3s and RKE2 recommend for servers that run no other workload.
-  - key: node-role.kubernetes.io/etcd
-    operator: Exists
-  - key: CriticalAddonsOnly
-    operator: Exists
-  # With every effect: the pods use the node's network and need no pod network to start.
-  - key: node.kubernetes.io/not-ready
-    operator: Exists
+  # As the data plane does. helm --wait then also waits for the replica of a node that is down.
+  tolerateAllTaints: true
+  tolerations: []
   priorityClassName: system-cluster-critical
   podLabels: {}
   podAnnotations: {}

@@ -1,12 +1,22 @@
+{{/* commonLabels replace the chart's own, except for the name: the admission policy selects by it. */}}
 {{- define "mainstay.labels" -}}
-app.kubernetes.io/name: mainstay
-app.kubernetes.io/instance: {{ .Release.Name }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
-{{- with .Values.commonLabels }}
-{{ toYaml . }}
+{{- $own := dict
+  "app.kubernetes.io/instance" .Release.Name
+  "app.kubernetes.io/version" .Chart.AppVersion
+  "app.kubernetes.io/managed-by" .Release.Service
+  "helm.sh/chart" (printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_") -}}
+{{- include "mainstay.merged" (list $own .Values.commonLabels (dict "app.kubernetes.io/name" "mainstay")) -}}
 {{- end }}
+
+{{/* Takes a list of maps and writes them as one. Of equal keys, the last one wins. */}}
+{{- define "mainstay.merged" -}}
+{{- $all := dict -}}
+{{- range . -}}
+{{- range $key, $value := . -}}
+{{- $_ := set $all $key $value -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $all -}}
 {{- end }}
 
 {{/* The operands carry app.kubernetes.io/name=mainstay too: the component tells them apart. */}}
@@ -21,7 +31,7 @@ repository, if it names one: a first part with a dot or a port, or localhost. */
 {{- $image := index . 1 -}}
 {{- $repository := $image.repository -}}
 {{- with (index . 0).Values.global.imageRegistry -}}
-{{- $repository = printf "%s/%s" . (regexReplaceAll "^([^/]*[.:][^/]*|localhost)/" $repository "") -}}
+{{- $repository = printf "%s/%s" (trimSuffix "/" .) (regexReplaceAll "^([^/]*[.:][^/]*|localhost)/" $repository "") -}}
 {{- end -}}
 {{- if $image.digest -}}
 {{ $repository }}@{{ $image.digest }}
@@ -33,7 +43,7 @@ repository, if it names one: a first part with a dot or a port, or localhost. */
 {{/* Names of the global pull secrets, given as names or as objects, and of the chart's own, as JSON. */}}
 {{- define "mainstay.pullSecrets" -}}
 {{- $names := list -}}
-{{- range concat (.Values.global.imagePullSecrets | default list) .Values.imagePullSecrets -}}
+{{- range concat (.Values.global.imagePullSecrets | default list) (.Values.imagePullSecrets | default list) -}}
 {{- if kindIs "string" . -}}
 {{- $names = append $names . -}}
 {{- else -}}
@@ -51,10 +61,21 @@ authorization:
   credentials: {name: mainstay-status-token, key: token}
 {{- end }}
 
-{{/* Labels and annotations of an object that has none of its own. */}}
-{{- define "mainstay.metadata" -}}
-labels: {{- include "mainstay.labels" . | nindent 2 }}
-{{- with .Values.commonAnnotations }}
-annotations: {{- toYaml . | nindent 2 }}
+{{/* Labels and annotations of an object. Takes the root context, and the object's own labels and annotations. */}}
+{{- define "mainstay.metadataWith" -}}
+{{- $root := .root -}}
+labels: {{- include "mainstay.merged" (list (include "mainstay.labels" $root | fromYaml) .labels) | nindent 2 }}
+{{- if or $root.Values.commonAnnotations .annotations }}
+annotations: {{- include "mainstay.merged" (list $root.Values.commonAnnotations .annotations) | nindent 2 }}
 {{- end }}
+{{- end }}
+
+{{/* The same for an object that has none of its own. */}}
+{{- define "mainstay.metadata" -}}
+{{- include "mainstay.metadataWith" (dict "root" .) -}}
+{{- end }}
+
+{{/* The same for an object that an address with deletionPolicy Orphan needs after the chart is removed. */}}
+{{- define "mainstay.keptMetadata" -}}
+{{- include "mainstay.metadataWith" (dict "root" . "annotations" (dict "helm.sh/resource-policy" "keep")) -}}
 {{- end }}

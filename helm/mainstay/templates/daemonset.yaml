@@ -6,11 +6,7 @@ kind: DaemonSet
 metadata:
   name: mainstay-operator
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-    mainstay.dev/component: operator
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "mainstay.metadataWith" (dict "root" . "labels" (dict "mainstay.dev/component" "operator")) | nindent 2 }}
 spec:
   revisionHistoryLimit: 3
   updateStrategy:
@@ -24,15 +20,8 @@ spec:
   template:
     metadata:
       # Not the chart's version: an upgrade that changes nothing here must not roll the pods.
-      labels: {{- include "mainstay.selector" . | nindent 8 }}
-        {{- with $operator.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      annotations:
-        kubectl.kubernetes.io/default-container: operator
-        {{- with $operator.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+      labels: {{- include "mainstay.merged" (list $operator.podLabels (include "mainstay.selector" . | fromYaml)) | nindent 8 }}
+      annotations: {{- include "mainstay.merged" (list (dict "kubectl.kubernetes.io/default-container" "operator") $operator.podAnnotations) | nindent 8 }}
     spec:
       serviceAccountName: mainstay
       automountServiceAccountToken: false
@@ -47,24 +36,16 @@ spec:
       {{- with $pullSecrets }}
       imagePullSecrets:
       {{- range . }}
-      - name: {{ . }}
+      - name: {{ . | quote }}
       {{- end }}
       {{- end }}
       {{- with $operator.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- if $operator.affinity }}
-      affinity: {{- toYaml $operator.affinity | nindent 8 }}
-      {{- else if not $operator.nodeSelector }}
-      affinity:
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-            # A node selector would ask for one value: kubeadm sets none, k3s and RKE2 "true".
-            - matchExpressions:
-              - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+      {{- with include "mainstay.affinity" $operator | fromYaml }}
+      affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
-      tolerations: {{- toYaml $operator.tolerations | nindent 6 }}
+      tolerations: {{- include "mainstay.tolerations" $operator | trim | nindent 6 }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10098
@@ -119,6 +100,8 @@ spec:
           valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
         - name: HOST_IP
           valueFrom: {fieldRef: {fieldPath: status.hostIP}}
+        - name: HOST_IPS
+          valueFrom: {fieldRef: {fieldPath: status.hostIPs}}
         - {name: MAINSTAY_DATAPLANE_IMAGE, value: {{ include "mainstay.image" (list . .Values.dataplane.image) | quote }}}
         - {name: MAINSTAY_KUBE_VIP_IMAGE, value: {{ include "mainstay.image" (list . .Values.kubeVip.image) | quote }}}
         {{- with .Values.dataplane.image.allowedRepositories }}
@@ -192,7 +175,7 @@ spec:
       # Mounted, not read through the API: it is there after a restart without API server, follows its
       # rotation, and needs no right to read Secrets. Optional: the pod starts before the Secret is made.
       - name: etcd-secret-{{ $i }}
-        secret: {secretName: {{ $name }}, optional: true, defaultMode: 0444}
+        secret: {secretName: {{ $name | quote }}, optional: true, defaultMode: 0444}
       {{- end }}
       {{- if $certificates.enabled }}
       # The folder, not the three files: a file mount keeps showing the old file after a rename. Not

@@ -7,13 +7,7 @@ kind: ConfigMap
 metadata:
   name: {{ base $path | trimSuffix ".json" }}-dashboard
   namespace: {{ $.Release.Namespace }}
-  labels: {{- include "mainstay.labels" $ | nindent 4 }}
-    {{- with $.Values.dashboards.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-  {{- with $.Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "mainstay.metadataWith" (dict "root" $ "labels" $.Values.dashboards.labels) | nindent 2 }}
 data:
   {{ base $path }}: |
     {{- $file | toString | nindent 4 }}

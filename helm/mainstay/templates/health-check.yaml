@@ -1,13 +1,11 @@
 # The account of HAProxy's health checks, for API servers without anonymous access. No role is bound to it: every
 # known user may read /readyz. An address with deletionPolicy Orphan outlives the chart, and so do these objects.
-{{- $annotations := merge (dict "helm.sh/resource-policy" "keep") (.Values.commonAnnotations | default dict) }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: mainstay-health-check
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-  annotations: {{- toYaml $annotations | nindent 4 }}
+  {{- include "mainstay.keptMetadata" . | nindent 2 }}
 automountServiceAccountToken: false
 ---
 # Kubernetes fills in a token that does not expire, so it also works after a long outage of the API. The account must
@@ -17,8 +15,6 @@ kind: Secret
 metadata:
   name: mainstay-health-check
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-  annotations:
-    kubernetes.io/service-account.name: mainstay-health-check
-    {{- toYaml $annotations | nindent 4 }}
+  {{- $annotations := dict "kubernetes.io/service-account.name" "mainstay-health-check" "helm.sh/resource-policy" "keep" }}
+  {{- include "mainstay.metadataWith" (dict "root" . "annotations" $annotations) | nindent 2 }}
 type: kubernetes.io/service-account-token

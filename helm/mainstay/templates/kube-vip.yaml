@@ -6,12 +6,7 @@ kind: ServiceAccount
 metadata:
   name: mainstay-kube-vip
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-    {{- with .Values.commonAnnotations }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "mainstay.keptMetadata" . | nindent 2 }}
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -19,12 +14,7 @@ kind: Role
 metadata:
   name: mainstay-kube-vip
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-    {{- with .Values.commonAnnotations }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "mainstay.keptMetadata" . | nindent 2 }}
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -35,12 +25,7 @@ kind: RoleBinding
 metadata:
   name: mainstay-kube-vip
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-    {{- with .Values.commonAnnotations }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "mainstay.keptMetadata" . | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

@@ -5,13 +5,7 @@ kind: PodMonitor
 metadata:
   name: mainstay-operator
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-    {{- with .Values.monitors.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "mainstay.metadataWith" (dict "root" . "labels" .Values.monitors.labels) | nindent 2 }}
 spec:
   selector:
     matchLabels: {{- include "mainstay.selector" . | nindent 6 }}
@@ -28,13 +22,7 @@ kind: PodMonitor
 metadata:
   name: mainstay-dataplane
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-    {{- with .Values.monitors.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "mainstay.metadataWith" (dict "root" . "labels" .Values.monitors.labels) | nindent 2 }}
 spec:
   selector:
     matchLabels:

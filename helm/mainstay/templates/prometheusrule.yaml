@@ -5,13 +5,7 @@ kind: PrometheusRule
 metadata:
   name: mainstay
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "mainstay.labels" . | nindent 4 }}
-    {{- with .Values.alerts.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "mainstay.metadataWith" (dict "root" . "labels" .Values.alerts.labels) | nindent 2 }}
 spec:
   {{- $groups := include "mainstay.alertGroups" . }}
   {{- /* Without a place for the docs, a link would lead nowhere. */}}

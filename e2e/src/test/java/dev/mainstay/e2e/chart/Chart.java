@@ -1,5 +1,6 @@
 package dev.mainstay.e2e.chart;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -10,13 +11,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Renders the chart of this repository like {@code helm template}. */
 public final class Chart {
   static final Path FOLDER = Path.of("../helm/mainstay").toAbsolutePath().normalize();
-  static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+
+  /** Refuses a key that occurs twice, as Flux and the strict validation of the API server do. */
+  static final ObjectMapper YAML =
+      new ObjectMapper(new YAMLFactory().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
+
   private static final String NAMESPACE = "mainstay-system";
 
   private Chart() {}
@@ -28,14 +34,24 @@ public final class Chart {
 
   /** Does the same for another namespace. */
   public static List<JsonNode> render(String namespace, Map<String, Object> values) {
+    return render(FOLDER, namespace, values);
+  }
+
+  /** Does the same for the chart in another folder. */
+  static List<JsonNode> render(Path folder, Map<String, Object> values) {
+    return render(folder, NAMESPACE, values);
+  }
+
+  private static List<JsonNode> render(Path folder, String namespace, Map<String, Object> values) {
     var command =
-        new Helm(FOLDER)
+        new Helm(folder)
             .template()
             .withName("mainstay")
             .withNamespace(namespace)
             .withKubeVersion("1.31.0");
     values.forEach(command::set);
-    return documents(command.call());
+    // The result is null if there is no object.
+    return documents(Objects.toString(command.call(), ""));
   }
 
   public static List<JsonNode> ofKind(List<JsonNode> objects, String kind) {

@@ -102,6 +102,22 @@ class ChartRbacTest {
             "cluster: mainstay.dev/etcdtopologies get,list,watch");
   }
 
+  @Test
+  void leasesOfBothAccountsHaveThePriorityOfLeaderElection() {
+    // When
+    JsonNode schema = Chart.one(objects, "FlowSchema");
+
+    // Then
+    assertThat(schema.at("/spec/priorityLevelConfiguration/name").asText())
+        .isEqualTo("leader-election");
+    assertThat(schema.at("/spec/rules/0/subjects").findValuesAsText("name"))
+        .containsExactly("mainstay", "mainstay-kube-vip");
+    assertThat(schema.at("/spec/rules/0/resourceRules").valueStream().flatMap(r -> rights("", r)))
+        .containsExactly("coordination.k8s.io/leases *");
+    assertThat(schema.at("/metadata/annotations/helm.sh~1resource-policy").asText())
+        .isEqualTo("keep");
+  }
+
   private static boolean isKubeVips(JsonNode object) {
     return object.at("/metadata/name").asText().equals("mainstay-kube-vip");
   }

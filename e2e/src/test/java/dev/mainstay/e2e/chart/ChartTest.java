@@ -50,7 +50,9 @@ class ChartTest {
 
   @Test
   void lintFindsNothing() {
-    assertThat(new Helm(Chart.FOLDER).lint().strict().quiet().call().isFailed()).isFalse();
+    var result = new Helm(Chart.FOLDER).lint().strict().quiet().call();
+
+    assertThat(result.isFailed()).as("%s", result.getMessages()).isFalse();
   }
 
   @ParameterizedTest(name = "{0}={1}")
