@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -19,12 +21,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds an API server that works. It tries the one on this node first, then those on other nodes,
  * and at last the cluster's Service address, which may lead to a dead server for some seconds.
  */
 final class ApiServers {
+  private static final Logger LOG = LoggerFactory.getLogger(ApiServers.class);
+
   /**
    * An answer on the LAN takes milliseconds, but /readyz reads from etcd, which may take two
    * seconds.
@@ -60,7 +66,7 @@ final class ApiServers {
   /** Returns a client of the first server that is ready. The caller closes it. */
   Optional<KubernetesClient> connect() throws InterruptedException {
     Set<String> urls = new LinkedHashSet<>();
-    nodeAddresses.get().forEach(a -> urls.add("https://" + a + ":" + port + "/"));
+    nodeAddresses.get().forEach(a -> url(a).ifPresent(urls::add));
     urls.add(base.getMasterUrl());
     for (String url : urls) {
       KubernetesClient client = client(url);
@@ -70,6 +76,16 @@ final class ApiServers {
       client.close();
     }
     return Optional.empty();
+  }
+
+  /** Puts an IPv6 address into brackets. Empty if the text is no address. */
+  private Optional<String> url(String address) {
+    try {
+      return Optional.of(new URI("https", null, address, port, "/", null, null).toString());
+    } catch (URISyntaxException e) {
+      LOG.atWarn().addKeyValue("address", address).log("a node's address is malformed, skipped");
+      return Optional.empty();
+    }
   }
 
   /** Whether the client's server answers and can read from etcd. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param pod name of this pod, its identity in the leader election
  * @param namespace of this pod and of every operand
  * @param node that this pod runs on
- * @param hostAddress of that node
+ * @param hostAddress of that node; its IPv4 address if it has one
  * @param images that the operands may run
  * @param pullSecrets names of the Secrets of that namespace with which the operands' images are
  *     pulled
@@ -47,7 +47,7 @@ public record Settings(
             reader.text("POD_NAME"),
             reader.text("POD_NAMESPACE"),
             reader.text("NODE_NAME"),
-            reader.text("HOST_IP"),
+            preferIpv4(reader.list("HOST_IPS"), reader.text("HOST_IP")),
             new DataPlaneImages(
                 reader.text("MAINSTAY_DATAPLANE_IMAGE"),
                 reader.list("MAINSTAY_DATAPLANE_REPOSITORIES"),
@@ -60,6 +60,11 @@ public record Settings(
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")));
     reader.complain();
     return settings;
+  }
+
+  /** In a dual-stack cluster the first address may be IPv6, but the nodes are known by IPv4. */
+  private static String preferIpv4(List<String> all, String first) {
+    return all.stream().filter(address -> !address.contains(":")).findFirst().orElse(first);
   }
 
   /**

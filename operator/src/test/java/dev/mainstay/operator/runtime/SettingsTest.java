@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsTest {
   private static final Map<String, String> NEEDED =
@@ -26,6 +28,26 @@ class SettingsTest {
     // Then
     assertThat(Settings.from(env).pullSecrets()).containsExactly("one", "two");
     assertThat(Settings.from(NEEDED).pullSecrets()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          HOST_IP,    HOST_IPS,              ADDRESS
+          fd00::11,   'fd00::11,192.0.2.11', 192.0.2.11
+          192.0.2.11, '192.0.2.11,fd00::11', 192.0.2.11
+          192.0.2.11, '',                    192.0.2.11
+          fd00::11,   fd00::11,              fd00::11
+          """)
+  void ipv4AddressOfTheNodeIsPreferred(String first, String all, String expected) {
+    // Given
+    var env = new HashMap<>(NEEDED);
+    env.putAll(Map.of("HOST_IP", first, "HOST_IPS", all));
+
+    // Then
+    assertThat(Settings.from(env).hostAddress()).isEqualTo(expected);
   }
 
   @Test
