@@ -6,7 +6,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 cd "$ROOT"
-commit=${1:-$(git describe --tags --abbrev=0 --match 'v*' HEAD^ 2>/dev/null || echo 7c0a1bc)}
+commit=${1:-$(git describe --tags --abbrev=0 --match 'v*' HEAD^ 2>/dev/null || echo a90f22d9)}
 git cat-file -e "$commit^{commit}" 2>/dev/null || die 3 "this clone has no commit $commit. Run: git fetch --unshallow --tags"
 folder=$ROOT/e2e/target/lab/previous
 if [[ $(cat "$folder/commit" 2>/dev/null || true) == "$commit" ]] && docker image inspect mainstay/mainstay:previous >/dev/null 2>&1; then

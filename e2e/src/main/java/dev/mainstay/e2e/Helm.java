@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * Installs and removes a chart of Mainstay with the helm program, as users do.
  *
  * @param chart folder
+ * @param program name in {@code e2e/target/bin}, or else on the path
  */
-record Helm(KubeadmCluster cluster, String namespace, Path chart) {
+record Helm(KubeadmCluster cluster, String namespace, Path chart, String program) {
   private static final String RELEASE = "mainstay";
 
   /** The chart of this checkout. */
@@ -23,9 +24,19 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart) {
     this(cluster, namespace, Checkout.root().resolve("helm/mainstay"));
   }
 
+  /** With the lab's Helm 3. */
+  Helm(KubeadmCluster cluster, String namespace, Path chart) {
+    this(cluster, namespace, chart, "helm");
+  }
+
   /** Installs or upgrades the chart and waits until Helm reports that it is ready. */
   void install(String... values) {
-    run(
+    var _ = upgrade(true, values);
+  }
+
+  /** Installs or upgrades the chart, and returns what Helm has printed. */
+  String upgrade(boolean wait, String... values) {
+    return run(
         Duration.ofMinutes(5),
         Stream.concat(
                 Stream.of(
@@ -37,21 +48,23 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart) {
                     "--reset-values", // without values, Helm takes those of the last release
                     "--timeout",
                     "4m"),
-                Stream.of(values).flatMap(value -> Stream.of("--set", value)))
+                Stream.concat(
+                    wait ? Stream.of("--wait") : Stream.empty(),
+                    Stream.of(values).flatMap(value -> Stream.of("--set", value))))
             .toArray(String[]::new));
   }
 
   /** Removes the chart. The CRDs stay. */
   void uninstall() {
-    run(Duration.ofMinutes(3), "uninstall", RELEASE, "--timeout", "2m");
+    var _ = run(Duration.ofMinutes(3), "uninstall", RELEASE, "--wait", "--timeout", "2m");
   }
 
-  private void run(Duration limit, String... arguments) {
+  private String run(Duration limit, String... arguments) {
     List<String> command =
         Stream.of(
-                Stream.of(program()),
+                Stream.of(executable()),
                 Stream.of(arguments),
-                Stream.of("--namespace", namespace, "--wait", "--kubeconfig"),
+                Stream.of("--namespace", namespace, "--kubeconfig"),
                 Stream.of(cluster.kubeconfigFile().toString()))
             .flatMap(words -> words)
             .toList();
@@ -60,6 +73,7 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart) {
       Path output = Files.createTempFile("mainstay-helm", ".log");
       try {
         run(limit, command, output);
+        return Files.readString(output);
       } finally {
         Files.delete(output);
       }
@@ -88,8 +102,8 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart) {
     }
   }
 
-  private static String program() {
-    Path own = Checkout.root().resolve("e2e/target/bin/helm");
-    return Files.isExecutable(own) ? own.toString() : "helm";
+  private String executable() {
+    Path own = Checkout.root().resolve("e2e/target/bin").resolve(program);
+    return Files.isExecutable(own) ? own.toString() : program;
   }
 }

@@ -9,7 +9,6 @@ import dev.mainstay.e2e.chart.Chart;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
-import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -24,14 +23,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Ways to install and to upgrade Mainstay. */
+/** Ways to install Mainstay. */
 @RequiresDocker
 @Tag("whole")
 class InstallationE2E {
   private static final String NAME = "installation";
-  private static final Path PREVIOUS =
-      Checkout.root().resolve("e2e/target/lab/previous/helm/mainstay");
-  private static final String PREVIOUS_IMAGE = "mainstay/mainstay:previous";
 
   /** Neither Argo CD nor Flux runs here, so kubectl applies the same parts in the same order. */
   @Test
@@ -78,43 +74,6 @@ class InstallationE2E {
 
   private static String yaml(List<JsonNode> objects) {
     return objects.stream().map(Serialization::asYaml).collect(Collectors.joining("---\n"));
-  }
-
-  /** {@code e2e/lab/previous.sh} makes chart and image of the previous version. */
-  @Test
-  void previousVersionCanBeRestoredAndUpgraded() {
-    // Given
-    KubeadmCluster cluster = SharedCluster.settled().cluster();
-    cluster.loadImages(List.of(PREVIOUS_IMAGE));
-    try (Scene scene = Scene.underLoad()) {
-      // When
-      Mainstay previous =
-          Mainstay.installFrom(
-              PREVIOUS, cluster, "operator.image.tag=previous", "dataplane.image.tag=previous");
-      awaitImage(previous, PREVIOUS_IMAGE);
-      Mainstay current = Mainstay.install(cluster);
-      awaitImage(current, Mainstay.IMAGE);
-
-      // Then
-      OutageReport seen = scene.whole("to the previous version and back");
-      assertThat(scene.lostForNoReason(seen)).isEmpty();
-    }
-  }
-
-  private static void awaitImage(Mainstay mainstay, String image) {
-    Waiting.until(
-        "all pods of the endpoint run " + image,
-        LONG.plus(LONG),
-        Duration.ofSeconds(2),
-        () ->
-            mainstay.rolledOut()
-                && Pods.all(
-                        mainstay.cluster(),
-                        "{.items[*].spec.containers[0].image}",
-                        "-l",
-                        "mainstay.dev/endpoint=main")
-                    .replace(image, "")
-                    .isBlank());
   }
 
   @Test

@@ -145,13 +145,9 @@ class NodeFaultsE2E {
   @Test
   void allNodesLosePower() {
     try (Scene scene = Scene.begin()) {
-      for (LabNode node : scene.cluster().nodes()) {
-        scene.addresses().gone(node, scene.cluster().faults().killNode(node));
-      }
+      scene.powerOff(scene.cluster().nodes());
       Waiting.sleep(Duration.ofSeconds(3));
-      scene.cluster().nodes().parallelStream().forEach(scene.cluster().faults()::startNode);
-      scene.cluster().nodes().forEach(scene.addresses()::begin);
-      scene.cluster().nodes().parallelStream().forEach(scene.cluster()::awaitReady);
+      scene.powerOn(scene.cluster().nodes());
 
       scene.whole("all nodes powered off and on");
     }

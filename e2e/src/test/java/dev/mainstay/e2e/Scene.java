@@ -50,14 +50,24 @@ final class Scene implements AutoCloseable {
 
   /** For faults that move the address. A lost SYN counts as a failure. */
   static Scene begin() {
-    return new Scene(SharedCluster.settled(), Duration.ofMillis(20), Duration.ofSeconds(1));
+    return begin(SharedCluster.settled());
+  }
+
+  /** The same in a healthy cluster of the caller. */
+  static Scene begin(Mainstay mainstay) {
+    return new Scene(mainstay, Duration.ofMillis(20), Duration.ofSeconds(1));
   }
 
   /**
    * For changes that clients must not notice. Opens 100 connections per second, with 5 s for each.
    */
   static Scene underLoad() {
-    return new Scene(SharedCluster.settled(), Duration.ofMillis(10), Duration.ofSeconds(5));
+    return underLoad(SharedCluster.settled());
+  }
+
+  /** The same in a healthy cluster of the caller. */
+  static Scene underLoad(Mainstay mainstay) {
+    return new Scene(mainstay, Duration.ofMillis(10), Duration.ofSeconds(5));
   }
 
   Mainstay mainstay() {
@@ -80,6 +90,18 @@ final class Scene implements AutoCloseable {
   /** The nodes that did not have the address at the beginning. */
   List<LabNode> others() {
     return cluster().others(holder);
+  }
+
+  /** Cuts the power of these nodes. */
+  void powerOff(List<LabNode> nodes) {
+    nodes.forEach(node -> addresses.gone(node, cluster().faults().killNode(node)));
+  }
+
+  /** Starts these nodes at the same time, and waits until they are ready. */
+  void powerOn(List<LabNode> nodes) {
+    nodes.parallelStream().forEach(cluster().faults()::startNode);
+    nodes.forEach(addresses::begin);
+    nodes.parallelStream().forEach(cluster()::awaitReady);
   }
 
   /** Waits until no request has failed for a while. The report shows how long that took. */
