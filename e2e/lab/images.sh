@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Builds the lab's images; with "toolbox" the container with JDK 25, with "kube-vip" that program, with "peers" what the
-# benchmark measures beside Mainstay, with "etcd-previous" the etcd that is upgraded, with "browser" Chromium. An image
-# is left alone when its label carries the digest of its recipe; the layers of an interrupted build are Docker's own
-# cache.
+# benchmark measures beside Mainstay, with "etcd-previous" the etcd that is upgraded, with "browser" Chromium, with "helm4"
+# that program, with "kubernetes VERSION" the nodes of another version. An image is left alone when its label carries the
+# digest of its recipe; the layers of an interrupted build are Docker's own cache.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 NODE_IMAGE="mainstay/lab-node:dev"
+PODS_IMAGE="mainstay/lab-pods:dev"
 mkdir -p "$ROOT/e2e/target/lab"
 work=$(mktemp -d "$ROOT/e2e/target/lab/work.XXXXXX")
 trap 'rm -rf "$work"' EXIT
@@ -18,6 +19,7 @@ digest() { sha256sum | cut -c1-64; }
 # build IMAGE DIR [option ...] [image it is made from ...]
 #   --site FILE        a file of this site (CA, proxy): a change rebuilds this image, not those made from it
 #   --before FUNCTION  called with the build context, only when a build is needed
+#   --target STAGE, --build-arg NAME=VALUE  as for docker build
 build() {
   local image=$1 dir=$2 recipe context site="" before="" args=() ctx name v
   shift 2
@@ -29,6 +31,7 @@ build() {
     case $1 in
       --site) cp "$2" "$ctx/"; site+=$(digest <"$2"); shift 2 ;;
       --before) before=$2; shift 2 ;;
+      --target | --build-arg) args+=("$1" "$2"); recipe+="$1 $2"; shift 2 ;;
       *) recipe+="$1 $(label "$1" recipe)"; shift ;;
     esac
   done
@@ -59,10 +62,10 @@ site_files() {
 # The images of the static pods travel inside the node image, under the names that kubeadm expects.
 save_pods() {
   local kube etcd name names=()
-  read -r kube etcd < <(docker run --rm mainstay/lab-pods:dev sh -c 'echo $(cat /etc/lab/kubernetes.version /etc/lab/etcd.version)')
+  read -r kube etcd < <(docker run --rm "$PODS_IMAGE" sh -c 'echo $(cat /etc/lab/kubernetes.version /etc/lab/etcd.version)')
   for name in kube-apiserver:"$kube" kube-controller-manager:"$kube" kube-scheduler:"$kube" \
     kube-proxy:"$kube" etcd:"$etcd" pause:lab; do
-    docker tag mainstay/lab-pods:dev "lab.invalid/$name"
+    docker tag "$PODS_IMAGE" "lab.invalid/$name"
     names+=("lab.invalid/$name")
   done
   docker save -o "$1/pods.tar" "${names[@]}"
@@ -104,6 +107,28 @@ if [[ ${1:-} == etcd-previous ]]; then
   site_files
   build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
   build mainstay/lab-etcd-previous:dev etcd-previous mainstay/lab-go:dev mainstay/lab-pods:dev
+  exit 0
+fi
+
+if [[ ${1:-} == helm4 ]]; then
+  site_files
+  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
+  build mainstay/lab-helm4:dev helm4 mainstay/lab-go:dev
+  mkdir -p "$ROOT/e2e/target/bin"
+  id=$(docker create mainstay/lab-helm4:dev)
+  docker cp "$id:/helm" "$ROOT/e2e/target/bin/helm4"
+  docker rm "$id" >/dev/null
+  exit 0
+fi
+
+if [[ ${1:-} == kubernetes ]]; then
+  version=${2:-}
+  [[ $version =~ ^1\.[0-9]+\.[0-9]+$ ]] || die 2 "\"$version\" is no version of Kubernetes. Name one like 1.31.14."
+  [[ -n $(label "$NODE_IMAGE" recipe) ]] || die 3 "the image $NODE_IMAGE is missing. Run: make lab"
+  from=(version --build-arg "VERSION=$version" mainstay/lab-go:dev "$PODS_IMAGE" "$NODE_IMAGE")
+  PODS_IMAGE=mainstay/lab-pods:$version
+  TIMEOUT=3000 build "$PODS_IMAGE" "${from[@]}" --target pods
+  TIMEOUT=3000 build "mainstay/lab-node:$version" "${from[@]}" --target node --before save_pods
   exit 0
 fi
 

@@ -22,7 +22,9 @@ import org.testcontainers.DockerClientFactory;
 
 /** The Docker operations that the lab needs, each with a time limit. Safe for concurrent use. */
 final class LabDocker {
-  static final String NODE_IMAGE = "mainstay/lab-node:dev";
+  /** {@code MAINSTAY_KUBERNETES} selects a version that {@code setup.sh kubernetes} has built. */
+  static final String NODE_IMAGE =
+      "mainstay/lab-node:" + System.getenv().getOrDefault("MAINSTAY_KUBERNETES", "dev");
 
   /** Debian with the programs of the static pods, such as etcd. */
   static final String PODS_IMAGE = "mainstay/lab-pods:dev";
