@@ -137,7 +137,7 @@ spec:
                     type: integer
                   path:
                     default: /readyz
-                    description: "What is asked: a health endpoint of the API server or one of its parts. It has to answer 200 to a request without credentials."
+                    description: "What is asked: a health endpoint of the API server or one of its parts. It has to answer 200 to a user without rights."
                     maxLength: 128
                     minLength: 1
                     pattern: "^/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*$"

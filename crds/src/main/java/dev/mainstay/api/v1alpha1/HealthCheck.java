@@ -24,7 +24,7 @@ public record HealthCheck(
         @Pattern("^/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*$")
         @JsonPropertyDescription(
             "What is asked: a health endpoint of the API server or one of its parts. It has to"
-                + " answer 200 to a request without credentials.")
+                + " answer 200 to a user without rights.")
         String path,
     @Default("5000")
         @Min(250)

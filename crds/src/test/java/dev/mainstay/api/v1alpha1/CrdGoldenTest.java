@@ -114,6 +114,16 @@ class CrdGoldenTest {
     assertThat(unbounded).isEmpty();
   }
 
+  /** A rule that looks at the old object would refuse corrections that the status asks for. */
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void everySpecThatCanBeCreatedCanReplaceAnother(Class<?> kind) {
+    assertThat(GENERATED.resolve(CustomResource.getCRDName(kind) + "-v1.yml"))
+        .content()
+        .contains("x-kubernetes-validations")
+        .doesNotContain("oldSelf");
+  }
+
   /** Restores the declared order of the columns, because the generator sorts them by JSON path. */
   private static JsonNode inDeclaredColumnOrder(JsonNode crd, Class<?> kind) {
     Map<String, JsonNode> byName = new TreeMap<>();
