@@ -36,6 +36,7 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.report.Reporter;
+import dev.mainstay.operator.endpoint.rollout.Leavers;
 import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
@@ -251,7 +252,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       return new NextStep(dataPlane.provider(seen.spec()), seen, memory, plan, rendering, Map.of())
           .after(verdict, Set.of());
     }
-    ChildSettings settings = dataPlane.settings(seen, plan);
+    ChildSettings settings =
+        Leavers.kept(dataPlane.settings(seen, plan), seen, memory, on.observer()::ask);
     Map<Component, Workload> wanted =
         memory.workloads(
             List.of(plan, rendering, settings),

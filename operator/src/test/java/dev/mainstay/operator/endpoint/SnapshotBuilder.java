@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +54,9 @@ public final class SnapshotBuilder {
   private final List<Other> older = new ArrayList<>();
   private final List<Pod> pods = new ArrayList<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();
+  private final Map<Component, DaemonSet> daemonSets = new TreeMap<>();
+  private final Map<String, String> written = new TreeMap<>();
+  private final Map<String, String> leases = new TreeMap<>();
   private List<Transition> moves = List.of();
   private List<String> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
@@ -112,6 +116,13 @@ public final class SnapshotBuilder {
   /** A node that is not selected. */
   public SnapshotBuilder otherNode(String name, List<String> addresses, List<String> podRanges) {
     others.add(new Node(name, Map.of(), Optional.empty(), addresses, podRanges, false, true));
+    return this;
+  }
+
+  /** The same with an InternalIP. */
+  public SnapshotBuilder otherNode(String name, String address) {
+    others.add(
+        new Node(name, Map.of(), Optional.of(address), List.of(address), List.of(), false, true));
     return this;
   }
 
@@ -216,6 +227,28 @@ public final class SnapshotBuilder {
     return this;
   }
 
+  public SnapshotBuilder daemonSet(Component component, DaemonSet set) {
+    daemonSets.put(component, set);
+    return this;
+  }
+
+  public SnapshotBuilder pod(Pod pod) {
+    pods.add(pod);
+    return this;
+  }
+
+  /** The configuration that the ConfigMap has for a node. */
+  public SnapshotBuilder written(String node, String text) {
+    written.put(node, text);
+    return this;
+  }
+
+  /** The node that has the Lease of a virtual IP. */
+  public SnapshotBuilder lease(String virtualIp, String node) {
+    leases.put(virtualIp, node);
+    return this;
+  }
+
   public SnapshotBuilder moves(Transition... seen) {
     moves = List.of(seen);
     return this;
@@ -261,11 +294,11 @@ public final class SnapshotBuilder {
             serviceRanges,
             older,
             servers),
-        Map.of(),
+        daemonSets,
         pods,
         Map.of(),
         configMaps,
-        Map.of(),
+        written,
         served,
         planes,
         allocation,
@@ -274,7 +307,7 @@ public final class SnapshotBuilder {
         leftovers,
         new Shrink(Set.of(), missing, new Verdict.Allow()),
         view,
-        Holders.of(addresses, nodes.keySet(), view, NOW, "observer", Map.of(), Map.of()),
+        Holders.of(addresses, nodes.keySet(), view, NOW, "observer", Map.of(), leases),
         moves,
         former,
         surroundings);

@@ -51,8 +51,11 @@ public final class Applier {
     this.json = json;
   }
 
-  private void end(Snapshot snapshot, Memory memory, String node, @Nullable String pod) {
-    memory.replacedAt.put(node, snapshot.now());
+  private void end(
+      Snapshot snapshot, Memory memory, boolean planned, String node, @Nullable String pod) {
+    if (planned) {
+      memory.replacedAt.put(node, snapshot.now());
+    }
     log(snapshot, node, "pod %s deleted, another node has its Lease", String.valueOf(pod));
     client.pods().inNamespace(namespace).withName(pod).delete();
   }
@@ -119,7 +122,8 @@ public final class Applier {
                   (lease, pods) ->
                       leases
                           .pass(lease, pods.keySet(), p)
-                          .ifPresent(node -> end(snapshot, memory, node, pods.get(node))));
+                          .ifPresent(
+                              node -> end(snapshot, memory, p.planned(), node, pods.get(node))));
       case Step.HandOver h -> {}
       case Step.Wait w -> prune(snapshot, wanted);
       case Step.Stop s -> prune(snapshot, wanted);
