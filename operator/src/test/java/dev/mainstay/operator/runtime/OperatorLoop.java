@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;
@@ -14,10 +15,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * The whole operator, as its process starts it, beside a cluster of fakes with one
@@ -43,9 +46,9 @@ final class OperatorLoop implements AutoCloseable {
 
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();
-  private final Settings settings;
-  private final Main operator;
-  private final Thread thread;
+  private Settings settings;
+  private Main operator;
+  private Thread thread;
 
   /** {@code folder} takes the operator's files. */
   OperatorLoop(Path folder) throws Exception {
@@ -53,7 +56,12 @@ final class OperatorLoop implements AutoCloseable {
     cluster
         .objects()
         .watch((collection, event) -> history.add(Map.entry(collection, event.get("object"))));
-    Map<String, String> environment = cluster.environment();
+    install(Map.of());
+  }
+
+  private void install(Map<String, String> changes) {
+    Map<String, String> environment = new HashMap<>(cluster.environment());
+    environment.putAll(changes);
     Config api =
         new ConfigBuilder(Config.empty())
             .withMasterUrl("https://127.0.0.1:" + environment.get("KUBERNETES_SERVICE_PORT") + "/")
@@ -68,11 +76,27 @@ final class OperatorLoop implements AutoCloseable {
     thread.start();
   }
 
+  /** Starts another operator, with these environment variables in place of the usual ones. */
+  void restart(Map<String, String> changes) {
+    stop();
+    install(changes);
+    start();
+  }
+
   @Override
   public void close() throws Exception {
+    stop();
+    cluster.close();
+  }
+
+  private void stop() {
     thread.interrupt(); // it sleeps most of the time, and would look only then whether to end
     operator.shutdown();
-    cluster.close();
+  }
+
+  /** See {@link StandInCluster#editReports}. */
+  void editReports(Consumer<ObjectNode> change) {
+    cluster.editReports(change);
   }
 
   private void run() {

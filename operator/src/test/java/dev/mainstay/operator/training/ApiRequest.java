@@ -78,7 +78,10 @@ record ApiRequest(
   boolean selects(JsonNode object) {
     String field = query.getOrDefault("fieldSelector", "");
     String labels = query.getOrDefault("labelSelector", "");
-    return (field.isEmpty() || field.equals("metadata.name=" + text(object, "/metadata/name")))
+    return (field.isEmpty()
+            || Arrays.stream(field.split(",", -1))
+                .map(term -> term.split("=", 2))
+                .allMatch(t -> text(object, "/" + t[0].replace('.', '/')).equals(t[1])))
         && (labels.isEmpty()
             || Arrays.stream(labels.split(",", -1))
                 .map(term -> term.split("=", 2))

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Simulates the parts of a cluster that one operator replica on cp-1 needs to become leader, roll
@@ -61,6 +62,11 @@ public final class StandInCluster implements AutoCloseable {
     var refusal = new Refusal(method, resources, status, times);
     api.refuse(refusal);
     return refusal;
+  }
+
+  /** Changes each report of an agent before it is sent. */
+  public void editReports(Consumer<ObjectNode> change) {
+    nodes.editReports(change);
   }
 
   int httpPort() {
