@@ -31,7 +31,7 @@ final class WritesWhileContested {
   static Optional<Step> membersIntroduced(RolloutState s) {
     // A node that leaves must stay in the list of peers until it has stopped, and the new
     // configuration may not contain it.
-    if (s.contested().isEmpty() || Peers.leaversGone(s).isPresent()) {
+    if (s.contested().isEmpty() || PeerRemoval.leaversGone(s).isPresent()) {
       return Optional.empty();
     }
     return Peers.members(s).stream()
