@@ -1,8 +1,7 @@
 # shellcheck shell=bash
 # Gives the nodes of nodes.sh a second network, 198.51.100.0/24 on eth1. Sourced after it; beside it lies
 # cp-N.both, the keepalived.conf of each node for the virtual IPs of both networks.
-FIRST=192.0.2.100
-SECOND=198.51.100.100
+export FIRST=192.0.2.100 SECOND=198.51.100.100
 ip link add br1 type bridge
 ip link set br1 up
 # The entrypoint makes sure that the check can fail, by asking it for port 1.
