@@ -1,0 +1,225 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import static dev.mainstay.operator.endpoint.rollout.NetworkedNodes.address;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
+import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.status.Verdict;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Carries out the steps of the real planner, providers and {@link NextStep} on {@link
+ * NetworkedNodes}. It fails when a step interrupts an address that another node could have taken.
+ */
+final class NetworkedCluster {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String HAPROXY = "haproxy.cfg";
+
+  /** More than any time that the operator waits before it acts. */
+  private static final int QUIET_STEPS = 12;
+
+  final NetworkedNodes nodes;
+
+  /** Networks whose address the spec has. */
+  final List<Integer> wanted = new ArrayList<>();
+
+  String provider;
+  String version = "v1";
+
+  private final Map<Component, String> templates = new TreeMap<>();
+  private Allocation allocation = new Allocation(0, Map.of());
+  private ControlPlaneEndpointStatus status;
+  private long nanos;
+  private final Memory memory = new Memory("uid", () -> nanos);
+
+  /** A cluster in which the address of every network is rolled out. */
+  NetworkedCluster(String provider, int nodes, int networks) {
+    this.provider = provider;
+    this.nodes = new NetworkedNodes(nodes, networks);
+    IntStream.range(0, networks).forEach(wanted::add);
+    assertThat(run()).last().isEqualTo(new Step.Done());
+  }
+
+  /** Reconciles until nothing changes any more. Returns the steps that did, and the last one. */
+  List<Step> run() {
+    List<Step> steps = new ArrayList<>();
+    for (int quiet = 0; steps.size() < 200; ) {
+      Step step = reconcile();
+      quiet = step.isPassive() ? quiet + 1 : 0;
+      if (quiet == 0 || quiet == QUIET_STEPS) {
+        steps.add(step);
+      }
+      if (quiet == QUIET_STEPS) {
+        return steps;
+      }
+    }
+    throw new AssertionError("does not end: " + steps);
+  }
+
+  private Step reconcile() {
+    nanos += Duration.ofSeconds(2).toNanos();
+    nodes.elect();
+    Snapshot seen = snapshot();
+    EndpointPlan plan = seen.plan();
+    allocation = plan.allocation();
+    Provider program =
+        provider.equals("KubeVip")
+            ? new KubeVipProvider("kube-vip:v1.2.1", seen.spec().kubeVip().lease())
+            : new KeepalivedProvider();
+    Map<Component, String> next = new TreeMap<>();
+    Component.COMMON.forEach(component -> next.put(component, version));
+    if (provider.equals("KubeVip")) {
+      wanted.forEach(network -> next.put(NetworkedNodes.kubeVip(network), version));
+    }
+    var rendering = new Rendering(HAPROXY, program.texts(seen, plan));
+    Outcome outcome =
+        new NextStep(program, seen, memory, plan, rendering, next)
+            .after(new Verdict.Allow(), Set.of());
+    status =
+        JSON.convertValue(
+            Collections.singletonMap("switchover", outcome.switchover()),
+            ControlPlaneEndpointStatus.class);
+    play(outcome.step());
+    return outcome.step();
+  }
+
+  private void play(Step step) {
+    switch (step) {
+      case Step.Apply a -> {
+        if (templates.put(a.component(), version) == null) {
+          nodes.names.forEach(node -> nodes.start(a.component(), node, version));
+        }
+      }
+      case Step.Remove r -> remove(r.component());
+      case Step.EndPredecessor e -> e.components().forEach(this::remove);
+      case Step.ReplacePod r -> {
+        wanted.forEach(network -> assertThat(interrupts(r, network)).as("%s", r).isFalse());
+        nodes.start(r.component(), r.node(), templates.get(r.component()));
+      }
+      case Step.WriteVrrp w -> {
+        nodes.written.put(w.node(), w.text());
+        if (SwitchoverText.takes(w.text()) && NodeHead.runsVrrp(w.text())) {
+          wanted.stream()
+              .filter(network -> status.switchover().run().addresses().contains(address(network)))
+              .forEach(network -> pass(network, w.node()));
+        }
+      }
+      case Step.PassLeases p -> p.pods().forEach((lease, pods) -> pass(lease, pods.keySet(), p));
+      default -> assertThat(step.isPassive() || step instanceof Step.HandOver).isTrue();
+    }
+  }
+
+  private boolean interrupts(Step.ReplacePod step, int network) {
+    Component mover =
+        nodes.runsKeepalived(step.node(), network)
+            ? Component.VIP
+            : NetworkedNodes.kubeVip(network);
+    return step.component().equals(mover)
+        && nodes.has(step.node(), network)
+        && nodes.online(network).size() > 1
+        && !nodes.split.contains(network);
+  }
+
+  private void pass(String lease, Set<String> from, Step.PassLeases step) {
+    int network = Integer.parseInt(lease.substring(lease.lastIndexOf('-') + 1));
+    String holder = nodes.elected.get(network);
+    if (from.contains(holder)) {
+      Component component = NetworkedNodes.kubeVip(network);
+      pass(network, step.successor());
+      nodes.start(component, holder, templates.get(component));
+    }
+  }
+
+  private void pass(int network, String to) {
+    assertThat(nodes.online(network)).as("nodes on network %d", network).contains(to);
+    nodes.elected.put(network, to);
+  }
+
+  private void remove(Component component) {
+    templates.remove(component);
+    nodes.pods.remove(component);
+  }
+
+  private Snapshot snapshot() {
+    List<String> addresses = wanted.stream().map(n -> "{address: " + address(n) + "}").toList();
+    ControlPlaneEndpointSpec spec =
+        Specs.of("provider: %s, virtualIPs: %s".formatted(provider, addresses));
+    var seen = new SnapshotBuilder(spec).status(status).allocation(allocation);
+    for (String node : nodes.names) {
+      seen.node(node, "10.0.0." + node, false).report(node, nodes.report(node, HAPROXY));
+    }
+    nodes.written.forEach(seen::written);
+    templates.forEach(
+        (component, template) -> {
+          seen.daemonSet(component, daemonSet(template));
+          nodes.pods.get(component).forEach((node, its) -> seen.pod(pod(component, node, its)));
+          if (component.further()) {
+            int network = component.network();
+            seen.lease(address(network), nodes.elected.getOrDefault(network, ""));
+          }
+        });
+    return seen.build();
+  }
+
+  private static DaemonSet daemonSet(String template) {
+    return new DaemonSetBuilder()
+        .withNewSpec()
+        .withNewTemplate()
+        .withNewMetadata()
+        .addToAnnotations(Labels.CONFIG_HASH, template)
+        .endMetadata()
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  private Pod pod(Component component, String node, String template) {
+    boolean crashed =
+        component.further() && nodes.crashed.contains(new Cable(node, component.network()));
+    String name = String.join("-", component.text(), node, template);
+    return new PodBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withUid(name)
+        .withLabels(Labels.operand("main", component.text()))
+        .addToAnnotations(Labels.CONFIG_HASH, template)
+        .endMetadata()
+        .withNewSpec()
+        .withNodeName(node)
+        .endSpec()
+        .withNewStatus()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus(crashed ? "False" : "True")
+        .withLastTransitionTime(SnapshotBuilder.NOW.toString())
+        .endCondition()
+        .endStatus()
+        .build();
+  }
+}
