@@ -62,10 +62,11 @@ class NoAnonymousAccessE2E {
   @Test
   @Order(2)
   void podsStartAndServeWithRevokedToken() {
-    // Given: a Secret that still has the token, which Kubernetes no longer accepts
+    // Given: the token of a deleted account. While the account exists, a Secret of the same name
+    // would make its token valid again.
     String revoked =
         kubectl("get", "secret", SECRET, "-o", "go-template={{base64decode .data.token}}");
-    kubectl("delete", "secret", SECRET);
+    kubectl("delete", "secret,serviceaccount", SECRET);
     kubectl("create", "secret", "generic", SECRET, "--from-literal=token=" + revoked);
 
     // When
@@ -119,6 +120,7 @@ class NoAnonymousAccessE2E {
 
     // Then
     awaitServedWithChecksThatGet("200");
+    Waiting.sleep(Duration.ofSeconds(20)); // longer than the lifetime of an address
     assertThat(mainstay.kernelHolders(cluster.nodes())).hasSize(1);
   }
 
@@ -170,7 +172,10 @@ class NoAnonymousAccessE2E {
   }
 
   private String loadBalancers() {
-    return Pods.all(cluster, "{..containerID}", "--selector=mainstay.dev/component in (lb-a,lb-b)");
+    return Pods.all(
+        cluster,
+        "{.items[*].status.containerStatuses[*].containerID}",
+        "--selector=mainstay.dev/component in (lb-a,lb-b)");
   }
 
   private String kubectl(String... arguments) {
