@@ -13,6 +13,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.Allocation;
@@ -57,6 +58,7 @@ public final class SnapshotBuilder {
   private final Map<Component, DaemonSet> daemonSets = new TreeMap<>();
   private final Map<String, String> written = new TreeMap<>();
   private final Map<String, String> leases = new TreeMap<>();
+  private PortCheck.Result clientPort = PortCheck.Result.OPEN;
   private List<Transition> moves = List.of();
   private List<String> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
@@ -137,6 +139,12 @@ public final class SnapshotBuilder {
 
   public SnapshotBuilder answer(String virtualIp, AddressView answer) {
     answers.put(virtualIp, answer);
+    return this;
+  }
+
+  /** What a replica on another node than the holder finds on the clients' port. */
+  public SnapshotBuilder clientPort(PortCheck.Result found) {
+    clientPort = found;
     return this;
   }
 
@@ -281,7 +289,12 @@ public final class SnapshotBuilder {
   }
 
   public Snapshot build() {
-    var view = new EndpointView(answers, sights, List.of());
+    Map<String, PortCheck> ports = new TreeMap<>();
+    endpoint
+        .getSpec()
+        .addresses()
+        .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
+    var view = new EndpointView(answers, sights, List.of(), ports);
     List<String> addresses =
         endpoint.getSpec().routed() ? List.of() : endpoint.getSpec().addresses();
     return new Snapshot(

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.facts;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
  * @param replicas nodes of all replicas that answered recently, including this replica
  * @param dead virtual IPs that have not answered this replica for a while, so that the node that
  *     answered last does not count any more
+ * @param ports by virtual IP, by node of a replica, what it found on the clients' port
  */
 public record Holders(
     Map<String, AddressView> answers,
@@ -36,9 +38,21 @@ public record Holders(
     Set<String> reporting,
     List<HolderViews> views,
     Set<String> replicas,
-    Set<String> dead) {
+    Set<String> dead,
+    Map<String, Map<String, PortCheck>> ports) {
   /** Longer than every planned move. */
   private static final Duration DEAD = Duration.ofSeconds(10);
+
+  /** For decisions that do not concern the clients' port. */
+  public Holders(
+      Map<String, AddressView> answers,
+      HolderSight own,
+      Set<String> reporting,
+      List<HolderViews> views,
+      Set<String> replicas,
+      Set<String> dead) {
+    this(answers, own, reporting, views, replicas, dead, Map.of());
+  }
 
   /**
    * Combines the observations of all replicas.
@@ -73,7 +87,8 @@ public record Holders(
             EndpointView.answers(answers),
             among(nodes, addresses, sight.claims()),
             among(nodes, addresses, sight.kernels()),
-            among(nodes, sight.heard()));
+            among(nodes, sight.heard()),
+            sight.clientPorts());
     Map<String, HolderSight> all = new TreeMap<>(peers);
     all.put(self, own);
     boolean leased = !leases.isEmpty();
@@ -88,7 +103,20 @@ public record Holders(
         Snapshot.reports(nodes, view, now).keySet(),
         addresses.stream().map(address -> HolderViews.of(address, all, leased)).toList(),
         all.keySet(),
-        dead(answers, now));
+        dead(answers, now),
+        ports(all));
+  }
+
+  private static Map<String, Map<String, PortCheck>> ports(Map<String, HolderSight> sights) {
+    Map<String, Map<String, PortCheck>> ports = new TreeMap<>();
+    sights.forEach(
+        (replica, sight) ->
+            sight
+                .clientPorts()
+                .forEach(
+                    (address, check) ->
+                        ports.computeIfAbsent(address, a -> new TreeMap<>()).put(replica, check)));
+    return ports;
   }
 
   private static Set<String> dead(Map<String, AddressView> answers, Instant now) {
