@@ -75,6 +75,7 @@ public enum EndpointReason implements Reason {
   ROLLING("Rolling"),
   NODE_LIST_SHRANK("NodeListShrank"),
   NO_ANSWER("NoAnswer"),
+  CLIENT_PORT_UNREACHABLE("ClientPortUnreachable"),
   NOT_OBSERVED("NotObserved"),
   NO_HOLDER("NoHolder"),
   NOT_ANNOUNCED("NotAnnouncedEverywhere"),

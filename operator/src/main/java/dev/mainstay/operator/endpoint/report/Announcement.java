@@ -29,7 +29,10 @@ final class Announcement {
             .map(Map.Entry::getKey)
             .toList();
     return silent.isEmpty()
-        ? new Line(Truth.TRUE, EndpointReason.ANSWERING, "Every virtual IP is announced.")
+        ? new Line(
+            Truth.TRUE,
+            EndpointReason.ANSWERING,
+            "A node with a BGP session announces each virtual IP; the routers are not asked.")
         : new Line(
             Truth.FALSE,
             EndpointReason.NO_HOLDER,

@@ -66,14 +66,22 @@ final class Conditions {
   static void put(ConditionSet set, Snapshot seen, Outcome outcome, Doubts doubts) {
     EndpointPlan plan = outcome.plan();
     boolean routed = seen.spec().routed();
-    Line available = routed ? Announcement.available(seen) : available(seen, plan, doubts);
+    Line answering = routed ? Announcement.available(seen) : available(seen, plan, doubts);
+    Line available =
+        answering.truth() == Truth.TRUE
+            ? ClientPorts.of(
+                answering.message(),
+                plan.instances().stream().map(EndpointPlan.Instance::address).toList(),
+                seen.holders().ports(),
+                was(seen, AVAILABLE))
+            : answering;
     put(set, AVAILABLE, available);
     put(set, FAULT_TOLERANT, FaultTolerance.of(seen));
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
     put(set, CONFIGURATION_APPLIED, configurationApplied(seen, outcome));
-    put(set, COLD_START_SAFE, ColdStart.of(seen));
+    put(set, COLD_START_SAFE, coldStartSafe(seen));
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
     if (!seen.surroundings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
       put(
@@ -210,6 +218,15 @@ final class Conditions {
     return outcome.step() instanceof Step.Done
         ? AppliedConfiguration.of(outcome.rendering(), seen.nodes().keySet(), seen.reports())
         : new Line(Truth.FALSE, EndpointReason.OUTDATED, outcome.step().description());
+  }
+
+  /** Includes nodes that do not report now, because those are the ones that will have to boot. */
+  private static Line coldStartSafe(Snapshot seen) {
+    return ColdStart.of(
+        seen.addresses(),
+        seen.nodeAddresses(),
+        seen.view().kubeletServers(),
+        seen.surroundings().resolved());
   }
 
   private static Line paused(Snapshot seen) {

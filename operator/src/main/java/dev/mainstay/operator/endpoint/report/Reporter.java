@@ -21,12 +21,18 @@ import dev.mainstay.operator.status.Truth;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the status if it changed, and one Event for each thing that happened. */
 public final class Reporter {
+  private static final Duration WHILE_PROBING = Duration.ofSeconds(1);
+
   private final EventRecorder events;
   private final Clock clock;
 
@@ -39,7 +45,13 @@ public final class Reporter {
   public UpdateControl<ControlPlaneEndpoint> report(Snapshot seen, Memory memory, Outcome outcome) {
     List<Transition> moves = seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves();
     UpdateControl<ControlPlaneEndpoint> update = update(seen, memory, outcome, moves);
-    return FailoverHistory.settling(moves, seen.now()).map(update::rescheduleAfter).orElse(update);
+    return Stream.of(
+            FailoverHistory.settling(moves, seen.now()),
+            Optional.of(WHILE_PROBING).filter(_ -> ClientPorts.pending(seen)))
+        .flatMap(Optional::stream)
+        .min(Comparator.naturalOrder())
+        .map(update::rescheduleAfter)
+        .orElse(update);
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
