@@ -17,11 +17,8 @@ public record TimelineEntry(Move move, int share) {
   /** The last moves of all endpoints, newest first. */
   static List<TimelineEntry> all(List<EndpointReport> endpoints) {
     List<Move> moves =
-        endpoints.stream()
-            .flatMap(endpoint -> endpoint.moves().stream())
-            .sorted(Move.NEWEST_FIRST)
-            .limit(SHOWN)
-            .toList();
+        Move.newest(
+            endpoints.stream().flatMap(endpoint -> endpoint.moves().stream()).toList(), SHOWN);
     long longest = moves.stream().mapToLong(TimelineEntry::millis).max().orElse(0);
     return moves.stream()
         .map(move -> new TimelineEntry(move, (int) (100 * millis(move) / Math.max(1, longest))))

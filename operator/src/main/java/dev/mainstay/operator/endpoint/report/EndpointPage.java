@@ -157,7 +157,7 @@ public final class EndpointPage {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("LAST MOVES", "VIRTUAL IP", "HOLDER", "OUTAGE", "WHAT"));
-    for (Move move : moves.subList(0, Math.min(MOVES, moves.size()))) {
+    for (Move move : Move.newest(moves, MOVES)) {
       rows.add(
           List.of(
               time(move.at()),

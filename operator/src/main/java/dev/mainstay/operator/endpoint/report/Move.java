@@ -4,7 +4,9 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +31,12 @@ public record Move(
     boolean planned) {
   public static final Comparator<Move> NEWEST_FIRST = Comparator.comparing(Move::at).reversed();
 
+  private static final String INTERRUPTION = "Interruption";
+  private static final int INTERRUPTIONS_SHOWN = 3;
+
+  /** While etcd or the API servers restart, the address stops answering again and again. */
+  private static final Duration ONE_INCIDENT = Duration.ofMinutes(1);
+
   /**
    * The history of the resource, and what this replica has seen in addition, for example while the
    * API was down. Newest first.
@@ -38,9 +46,49 @@ public record Move(
   static List<Move> timeline(List<Failover> history, List<Transition> seen, Set<String> routed) {
     return Stream.concat(
             history.stream().map(entry -> of(entry, routed.contains(entry.address()))),
-            seen.stream().filter(t -> !FailoverHistory.contains(history, t)).map(Move::of))
+            incidents(seen).stream()
+                .filter(run -> !FailoverHistory.contains(history, run.getFirst()))
+                .map(Move::of))
         .sorted(NEWEST_FIRST)
         .toList();
+  }
+
+  /** The newest entries. Interruptions have a limit of their own, so that they hide no move. */
+  public static List<Move> newest(List<Move> all, int moves) {
+    List<Move> sorted = all.stream().sorted(NEWEST_FIRST).toList();
+    return Stream.concat(
+            sorted.stream().filter(move -> !move.isInterruption()).limit(moves),
+            sorted.stream().filter(Move::isInterruption).limit(INTERRUPTIONS_SHOWN))
+        .sorted(NEWEST_FIRST)
+        .toList();
+  }
+
+  private boolean isInterruption() {
+    return what.startsWith(INTERRUPTION);
+  }
+
+  /**
+   * Each move alone, and the interruptions of an address that follow each other closely together.
+   */
+  private static List<List<Transition>> incidents(List<Transition> seen) {
+    List<List<Transition>> incidents = new ArrayList<>();
+    for (Transition next :
+        seen.stream()
+            .sorted(Comparator.comparing(Transition::address).thenComparing(Transition::at))
+            .toList()) {
+      if (incidents.isEmpty() || !continues(incidents.getLast().getLast(), next)) {
+        incidents.add(new ArrayList<>());
+      }
+      incidents.getLast().add(next);
+    }
+    return incidents;
+  }
+
+  private static boolean continues(Transition last, Transition next) {
+    return last.address().equals(next.address())
+        && last.to().equals(last.from())
+        && next.to().equals(next.from())
+        && Duration.between(last.end(), next.at()).compareTo(ONE_INCIDENT) <= 0;
   }
 
   private static Move of(Failover entry, boolean routed) {
@@ -54,15 +102,25 @@ public record Move(
         entry.kind() == Kind.Switchover);
   }
 
-  /** Only the leader finds out the cause. */
-  private static Move of(Transition seen) {
+  /** Only the leader finds out the cause. The outage is the sum, if each part was measured. */
+  private static Move of(List<Transition> incident) {
+    Transition seen = incident.getFirst();
+    List<Integer> outages =
+        incident.stream().flatMap(t -> Stream.ofNullable(t.independentOutageMillis())).toList();
+    String times =
+        incident.size() == 1
+            ? ""
+            : " (%d times in %d s)"
+                .formatted(
+                    incident.size(),
+                    Duration.between(seen.at(), incident.getLast().end()).toSeconds());
     return new Move(
         seen.at(),
         seen.address(),
         nodes(seen.from(), seen.to()),
-        seen.independentOutageMillis(),
+        outages.size() == incident.size() ? outages.stream().reduce(0, Integer::sum) : null,
         null,
-        seen.to().equals(seen.from()) ? "Interruption" : "Move (cause not known)",
+        seen.to().equals(seen.from()) ? INTERRUPTION + times : "Move (cause not known)",
         false);
   }
 

@@ -11,6 +11,8 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,37 @@ class MoveTest {
   }
 
   @Test
+  void restartOfEtcdOnAllNodesIsOneEntry() {
+    // Given
+    var seen = Stream.of(600, 638, 639, 639, 640, 800).map(MoveTest::interruption).toList();
+
+    // When
+    List<Move> moves = Move.timeline(List.of(), seen, Set.of());
+
+    // Then
+    assertThat(moves)
+        .extracting(Move::at, Move::outageMillis, Move::what)
+        .containsExactly(
+            tuple(AT.plusSeconds(800), 100, "Interruption"),
+            tuple(AT.plusSeconds(600), 500, "Interruption (5 times in 40 s)"));
+  }
+
+  @Test
+  void interruptionsHideNoMove() {
+    // Given
+    var seen = IntStream.rangeClosed(1, 20).mapToObj(hour -> interruption(hour * 3600)).toList();
+
+    // When
+    List<Move> shown =
+        Move.newest(Move.timeline(List.of(failover(AT.toString())), seen, Set.of()), 5);
+
+    // Then
+    assertThat(shown)
+        .extracting(Move::nodes)
+        .containsExactly("cp-2 again", "cp-2 again", "cp-2 again", "cp-1 -> cp-2");
+  }
+
+  @Test
   void withBgpNoNodeTakesOver() {
     assertThat(Move.timeline(List.of(failover(AT.toString())), List.of(), Set.of(VIP)))
         .extracting(Move::nodes)
@@ -71,6 +104,10 @@ class MoveTest {
 
     // Then
     assertThat(moves).extracting(Move::at).containsExactly(AT);
+  }
+
+  private static Transition interruption(int second) {
+    return new Transition(VIP, "cp-2", "cp-2", AT.plusSeconds(second), 100, 4, "cp-3");
   }
 
   private static Failover failover(String at) {
