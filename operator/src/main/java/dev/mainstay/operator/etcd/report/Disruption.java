@@ -147,7 +147,9 @@ record Disruption(
       List<String> sentences = new ArrayList<>();
       if (allowed() == Truth.TRUE) {
         sentences.add(
-            "Any one of them may be taken down now: " + String.join(", ", safeTitles) + ".");
+            "Any one of them may be taken down now: "
+                + String.join(", ", safeTitles)
+                + ". The links between followers are not checked.");
       } else {
         sentences.add(
             safeTitles.isEmpty()

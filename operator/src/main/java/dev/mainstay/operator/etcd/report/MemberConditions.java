@@ -165,7 +165,8 @@ final class MemberConditions {
     return new Line(
         Truth.TRUE,
         EtcdReason.IN_SYNC,
-        "The members agree on the member list, and it fits the nodes.");
+        "The members that answer agree on the member list, and it has no lasting mismatch with the"
+            + " nodes.");
   }
 
   private static Line inconsistent(EtcdReason reason, String message) {
