@@ -105,23 +105,32 @@ class GuidesE2E {
             .start();
     KubeVip.install(cluster, cluster.virtualIp(0));
     mainstay = Mainstay.install(cluster);
+    cluster.controlPlaneNodes().forEach(this::pointKubeletAtVirtualIp);
     var guide = new Guide("from-kube-vip.md", cluster);
-    String told = guide.run(0);
+    var _ = guide.run(0);
+    String told = guide.run(1);
     LabNode holder = cluster.node(told.strip().lines().toList().getLast());
 
     // When
     OutageReport moved =
         probeDuring(
             () -> {
-              cluster.others(holder).forEach(node -> guide.run(1, node));
-              guide.run(1, holder);
-              var _ = guide.run(2);
+              cluster.others(holder).forEach(node -> guide.run(2, node));
+              guide.run(2, holder);
+              var _ = guide.run(3);
             });
 
     // Then
     System.out.println("from kube-vip: " + moved.summary());
     assertThat(moved.longestOutageMillis()).as(moved.summary()).isLessThan(1000);
+    assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");
     assertApiSurvivesLossOfHolder();
+  }
+
+  /** As kubeadm 1.31 and 1.32 do. */
+  private void pointKubeletAtVirtualIp(LabNode node) {
+    String edit = "s#server: .*#server: https://%s:%d#".formatted(cluster.virtualIp(0), PORT);
+    cluster.exec(node, "sed", "-i", edit, "/etc/kubernetes/kubelet.conf").orThrow("sed");
   }
 
   /** Asserts that no connection to the virtual IP fails during the change and shortly after it. */
