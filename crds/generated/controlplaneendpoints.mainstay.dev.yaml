@@ -662,6 +662,16 @@ spec:
                     minimum: 1.0
                     type: integer
                 type: object
+              probe:
+                description: The observation that this status is based on.
+                properties:
+                  time:
+                    description: Renewed each minute. Do not trust a status that is older than three minutes.
+                    maxLength: 40
+                    type: string
+                required:
+                - time
+                type: object
               readyNodes:
                 description: "Nodes that can take over now, of the nodes selected."
                 maxLength: 16

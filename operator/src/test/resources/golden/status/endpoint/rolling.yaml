@@ -67,14 +67,15 @@ conditions:
 - type: "ClusterUsesEndpoint"
   status: "True"
   reason: "NoOtherServerNamed"
-  message: "No ConfigMap of the cluster names another server."
+  message: "No ConfigMap of kubeadm was found, so nothing was checked. The settings\
+    \ of the pod network and the files on workers were not read: docs/existing-cluster.md."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ColdStartSafe"
   status: "True"
   reason: "KubeletsBypassVirtualIP"
-  message: "Each kubelet uses the API server of its own node, so pods start without\
-    \ the virtual IP."
+  message: "The kubelet.conf of each selected node names that node itself, and no\
+    \ virtual IP."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ConfigurationApplied"
@@ -98,7 +99,7 @@ conditions:
 - type: "Paused"
   status: "False"
   reason: "NotPaused"
-  message: ""
+  message: "spec.paused is false."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Ready"
@@ -116,12 +117,13 @@ conditions:
 - type: "ServiceUsesEndpoint"
   status: "False"
   reason: "NotRequested"
-  message: ""
+  message: "spec.kubernetesService is not VirtualIP, so Service default/kubernetes\
+    \ is left to the API servers."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"
-  message: ""
+  message: "The operator can go on by itself."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"

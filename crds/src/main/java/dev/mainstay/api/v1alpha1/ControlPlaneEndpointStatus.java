@@ -44,7 +44,62 @@ public record ControlPlaneEndpointStatus(
         @Nullable FailoverStatus failover,
     @JsonPropertyDescription("Planned moves.") @Nullable SwitchoverStatus switchover,
     @Size(max = 16) @JsonPropertyDescription("docs/conditions.md explains them.")
-        @Nullable List<Condition> conditions) {
+        @Nullable List<Condition> conditions,
+    @JsonPropertyDescription("The observation that this status is based on.")
+        @Nullable Probe probe) {
+
+  /** A status without the time of its observation. */
+  public ControlPlaneEndpointStatus(
+      @Nullable Long observedGeneration,
+      @Nullable String endpoint,
+      @Nullable String holder,
+      @Nullable String readyNodes,
+      @Nullable String backends,
+      @Nullable List<VirtualIPStatus> virtualIPs,
+      @Nullable List<NodeStatus> nodes,
+      @Nullable Ports ports,
+      @Nullable FailoverStatus failover,
+      @Nullable SwitchoverStatus switchover,
+      @Nullable List<Condition> conditions) {
+    this(
+        observedGeneration,
+        endpoint,
+        holder,
+        readyNodes,
+        backends,
+        virtualIPs,
+        nodes,
+        ports,
+        failover,
+        switchover,
+        conditions,
+        null);
+  }
+
+  /** Returns a copy with these conditions and this time of observation. */
+  public ControlPlaneEndpointStatus with(@Nullable List<Condition> others, @Nullable Probe time) {
+    return new ControlPlaneEndpointStatus(
+        observedGeneration,
+        endpoint,
+        holder,
+        readyNodes,
+        backends,
+        virtualIPs,
+        nodes,
+        ports,
+        failover,
+        switchover,
+        others,
+        time);
+  }
+
+  /** When the operator last checked what the status says. */
+  public record Probe(
+      @Required
+          @Size(max = 40)
+          @JsonPropertyDescription(
+              "Renewed each minute. Do not trust a status that is older than three minutes.")
+          String time) {}
 
   /** Which node holds one address, and which sources confirm it. */
   @SchemaCustomizer(value = ListMap.class, input = "candidates=node")

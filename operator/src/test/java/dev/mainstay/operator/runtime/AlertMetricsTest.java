@@ -171,7 +171,18 @@ class AlertMetricsTest {
     var ready = new Condition("Ready", "True", "RolledOut", "", 1, "2026-01-01T00:00:00Z");
     endpoint.setStatus(
         new ControlPlaneEndpointStatus(
-            null, null, null, null, null, null, null, null, null, null, List.of(ready)));
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(ready),
+            new ControlPlaneEndpointStatus.Probe("2026-01-01T00:00:00Z")));
     return endpoint;
   }
 

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 
 /** Checks whether the cluster itself uses the virtual IPs. Pure. */
 public final class ClusterUse {
+  private static final int HTTPS = 443;
+
   private ClusterUse() {}
 
   /**
@@ -22,6 +24,7 @@ public final class ClusterUse {
    *
    * @param addresses virtual IPs
    * @param port that clients use
+   * @param apiPort of the API servers, which kubeadm uses if its endpoint has none
    * @param named API servers that the cluster's ConfigMaps name; empty where kubeadm did not make
    *     the cluster
    * @param resolved addresses by DNS name
@@ -29,21 +32,20 @@ public final class ClusterUse {
   static Line of(
       List<String> addresses,
       int port,
+      int apiPort,
       List<NamedServer> named,
       Map<String, Set<String>> resolved) {
     List<String> others =
         named.stream()
-            .filter(n -> !uses(n.server(), addresses, port, resolved))
+            .filter(
+                n -> !uses(n.server(), addresses, resolved) || port(n.server(), apiPort) != port)
             .map(
                 n ->
                     n.configMap()
                         + (n.server().isEmpty() ? " (names none)" : " (" + n.server() + ")"))
             .toList();
     return others.isEmpty()
-        ? new Line(
-            Truth.TRUE,
-            EndpointReason.CLUSTER_USES_ENDPOINT,
-            "No ConfigMap of the cluster names another server.")
+        ? new Line(Truth.TRUE, EndpointReason.CLUSTER_USES_ENDPOINT, read(named, port))
         : new Line(
             Truth.FALSE,
             EndpointReason.OTHER_SERVER_NAMED,
@@ -82,11 +84,27 @@ public final class ClusterUse {
   }
 
   private static boolean uses(
-      String server, Collection<String> virtualIps, int port, Map<String, Set<String>> resolved) {
+      String server, Collection<String> virtualIps, Map<String, Set<String>> resolved) {
     Set<String> targets = addresses(server, resolved);
-    return !targets.isEmpty()
-        && virtualIps.containsAll(targets)
-        && parsed(server).map(URI::getPort).filter(p -> p == port || p < 0).isPresent();
+    return !targets.isEmpty() && virtualIps.containsAll(targets);
+  }
+
+  private static int port(String server, int apiPort) {
+    return parsed(server)
+        .map(URI::getPort)
+        .filter(p -> p >= 0)
+        .orElse(server.contains("://") ? HTTPS : apiPort);
+  }
+
+  /** The True message. Other places may still name one node. */
+  private static String read(List<NamedServer> named, int port) {
+    return (named.isEmpty()
+            ? "No ConfigMap of kubeadm was found, so nothing was checked."
+            : "A virtual IP with port %d is the server in ConfigMap %s."
+                .formatted(
+                    port,
+                    named.stream().map(NamedServer::configMap).collect(Collectors.joining(", "))))
+        + " The settings of the pod network and the files on workers were not read: docs/existing-cluster.md.";
   }
 
   /** The IP addresses of a server that is given as a URL, or as host and port. */

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.dataplane.AddressLifetime;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -26,8 +27,11 @@ public final class ColdStart {
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
   static Line of(Snapshot seen) {
+    List<String> virtualIps = new ArrayList<>(seen.addresses());
+    seen.cluster().older().forEach(other -> virtualIps.addAll(other.spec().addresses()));
     return of(
-        seen.addresses(),
+        virtualIps,
+        seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),
         seen.nodeAddresses(),
         seen.view().kubeletServers(),
         seen.surroundings().resolved());
@@ -36,12 +40,14 @@ public final class ColdStart {
   /**
    * The condition.
    *
+   * @param balancerPort on which HAProxy listens on every node; its pods need a kubelet, too
    * @param nodes address by node name
    * @param servers by node, the URL in its kubelet.conf; empty text where it cannot be read
    * @param resolved addresses by DNS name
    */
   static Line of(
       Collection<String> virtualIPs,
+      int balancerPort,
       Map<String, String> nodes,
       Map<String, String> servers,
       Map<String, Set<String>> resolved) {
@@ -58,7 +64,10 @@ public final class ColdStart {
               String named = node + " (" + servers.getOrDefault(node, "") + ")";
               if (targets.isEmpty()) {
                 unknown.add(host.isPresent() ? named : node);
-              } else if (targets.stream().anyMatch(virtualIPs::contains)) {
+              } else if (targets.stream().anyMatch(virtualIPs::contains)
+                  || (port(servers.getOrDefault(node, "")) == balancerPort
+                      && targets.stream()
+                          .anyMatch(t -> LOOPBACK.contains(t) || nodes.containsValue(t)))) {
                 waiting.add(named);
               } else if (!targets.contains(address) && !LOOPBACK.containsAll(targets)) {
                 elsewhere.add(named);
@@ -68,8 +77,8 @@ public final class ColdStart {
       return new Line(
           Truth.FALSE,
           EndpointReason.KUBELET_NEEDS_VIRTUAL_IP,
-          ("After a power loss of all nodes the kubelet of %s would wait for the virtual IP, which"
-                  + " only pods that it has to start can bring. Point it at the API server of its own"
+          ("After a power loss of all nodes the kubelet of %s would wait for a virtual IP or"
+                  + " load balancer that needs pods which it has to start. Point it at the API server of its own"
                   + " node, there: KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config set-cluster"
                   + " \"$(KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config view -o"
                   + " jsonpath='{.clusters[0].name}')\" --server=https://<the node's own"
@@ -90,9 +99,8 @@ public final class ColdStart {
             Truth.TRUE,
             EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
             elsewhere.isEmpty()
-                ? "Each kubelet uses the API server of its own node, so pods start without the"
-                    + " virtual IP."
-                : "No kubelet needs the virtual IP to start its pods; but that of %s waits for the API"
+                ? "The kubelet.conf of each selected node names that node itself, and no virtual IP."
+                : "No kubelet.conf names the virtual IP; but that of %s waits for the API"
                         .formatted(String.join(", ", elsewhere))
                     + " server of another host.");
   }
@@ -118,8 +126,16 @@ public final class ColdStart {
   }
 
   private static Optional<String> host(String url) {
+    return parsed(url).map(URI::getHost);
+  }
+
+  private static int port(String url) {
+    return parsed(url).map(URI::getPort).orElse(-1);
+  }
+
+  private static Optional<URI> parsed(String url) {
     try {
-      return Optional.ofNullable(new URI(url).getHost());
+      return Optional.of(new URI(url));
     } catch (URISyntaxException e) {
       return Optional.empty();
     }

@@ -76,12 +76,14 @@ final class Conditions {
                 was(seen, AVAILABLE))
             : answering;
     put(set, AVAILABLE, available);
-    put(set, FAULT_TOLERANT, FaultTolerance.of(seen));
+    put(set, FAULT_TOLERANT, FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)));
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
-    put(set, CONFIGURATION_APPLIED, configurationApplied(seen, outcome));
-    put(set, COLD_START_SAFE, coldStartSafe(seen));
+    Line applied = configurationApplied(seen, outcome);
+    put(set, CONFIGURATION_APPLIED, applied);
+    Line coldStart = ColdStart.of(seen);
+    put(set, COLD_START_SAFE, coldStart);
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
     if (!seen.surroundings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
       put(
@@ -96,50 +98,17 @@ final class Conditions {
         ClusterUse.of(
             seen.addresses(),
             plan.port(),
+            seen.cluster().apiPort(),
             seen.cluster().servers(),
             seen.surroundings().resolved()));
     put(set, SERVICE_USES_ENDPOINT, outcome.service().line());
     put(set, PAUSED, paused(seen));
-    progress(set, outcome.pending(), available, unique);
+    Progress.put(
+        set, seen, outcome.pending(), new Progress.Others(available, unique, applied, coldStart));
   }
 
   private static void put(ConditionSet set, ConditionType type, Line line) {
     set.put(type, line.truth(), line.reason(), line.message());
-  }
-
-  private static void progress(ConditionSet set, Step step, Line available, Line unique) {
-    Line ready =
-        switch (step) {
-          case Step.Done d -> atRest(available, unique);
-          case Step.Wait w -> new Line(Truth.FALSE, w.reason(), w.message());
-          case Step.Stop s -> new Line(Truth.FALSE, s.reason(), s.message());
-          default -> new Line(Truth.FALSE, EndpointReason.ROLLING, step.description());
-        };
-    put(set, READY, ready);
-    boolean stalled = step instanceof Step.Stop;
-    boolean done = step instanceof Step.Done;
-    set.put(
-        STALLED,
-        Truth.of(stalled),
-        stalled ? ready.reason() : EndpointReason.NOT_STALLED,
-        stalled ? ready.message() : "");
-    set.put(
-        RECONCILING,
-        Truth.of(!stalled && !done),
-        stalled || done ? EndpointReason.NOTHING_TO_DO : ready.reason(),
-        stalled || done ? "" : ready.message());
-  }
-
-  /**
-   * If two nodes hold the address, some clients may reach the wrong one, so the endpoint is not
-   * Ready.
-   */
-  private static Line atRest(Line available, Line unique) {
-    Line worst =
-        available.truth() == Truth.TRUE && unique.truth() == Truth.FALSE ? unique : available;
-    return worst.truth() == Truth.TRUE
-        ? new Line(Truth.TRUE, EndpointReason.ROLLED_OUT, "Rolled out and answering.")
-        : new Line(Truth.FALSE, worst.reason(), worst.message());
   }
 
   private static Line available(Snapshot seen, EndpointPlan plan, Doubts doubts) {
@@ -220,21 +189,12 @@ final class Conditions {
         : new Line(Truth.FALSE, EndpointReason.OUTDATED, outcome.step().description());
   }
 
-  /** Includes nodes that do not report now, because those are the ones that will have to boot. */
-  private static Line coldStartSafe(Snapshot seen) {
-    return ColdStart.of(
-        seen.addresses(),
-        seen.nodeAddresses(),
-        seen.view().kubeletServers(),
-        seen.surroundings().resolved());
-  }
-
   private static Line paused(Snapshot seen) {
     return seen.spec().paused()
         ? new Line(
             Truth.TRUE,
             EndpointReason.PAUSED_BY_USER,
-            "spec.paused is true: only status is written.")
-        : new Line(Truth.FALSE, EndpointReason.NOT_PAUSED, "");
+            "spec.paused is true: the operator changes no data plane. Addresses still move.")
+        : new Line(Truth.FALSE, EndpointReason.NOT_PAUSED, "spec.paused is false.");
   }
 }

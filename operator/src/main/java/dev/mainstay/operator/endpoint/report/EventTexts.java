@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two statuses of an endpoint and lists the changes that deserve an Event. Pure. */
@@ -27,6 +29,19 @@ final class EventTexts {
    */
   private static final Set<String> QUIET =
       Set.of(ConditionType.RECONCILING.text(), ConditionType.CONFIGURATION_APPLIED.text());
+
+  /** With these reasons a condition is False because somebody wanted it, which is no warning. */
+  private static final Set<String> WANTED =
+      Stream.of(
+              EndpointReason.ROLLING,
+              EndpointReason.SWITCHING_OVER,
+              EndpointReason.CHECKING_ADDRESS,
+              EndpointReason.CHECKING_SERVICE,
+              EndpointReason.REMOVING,
+              EndpointReason.NOT_PAUSED,
+              EndpointReason.NOT_REQUESTED)
+          .map(EndpointReason::text)
+          .collect(Collectors.toUnmodifiableSet());
 
   private EventTexts() {}
 
@@ -95,7 +110,7 @@ final class EventTexts {
   private static Item item(Condition c) {
     boolean wanted = !c.type().equals(ConditionType.STALLED.text());
     return new Item(
-        c.status().equals("True") == wanted,
+        c.status().equals("True") == wanted || WANTED.contains(c.reason()),
         () -> c.reason(),
         "%s is %s: %s"
             .formatted(c.type(), c.status(), c.message().isEmpty() ? c.reason() : c.message()));

@@ -12,8 +12,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -87,10 +90,38 @@ public final class FaultTolerance implements AddressSurvival {
             : "no other node can hold the virtual IPs of ControlPlaneEndpoint " + endpoint);
   }
 
-  /** The condition FaultTolerant. */
-  static Line of(Snapshot seen) {
-    Set<String> addresses = served(seen.addresses(), seen.reports().values());
-    if (seen.reports().isEmpty()) {
+  /**
+   * The condition FaultTolerant.
+   *
+   * @param was whether it is True so far. Then the report of a silent node counts for some more
+   *     seconds, because its agent may only restart. It never makes the condition True
+   */
+  static Line of(Snapshot seen, boolean was) {
+    Map<String, NodeReport> answering = new TreeMap<>(seen.reports());
+    answering.keySet().removeAll(silent(seen));
+    Line now = of(seen, answering);
+    if (now.truth() == Truth.TRUE || !was || of(seen, seen.reports()).truth() != Truth.TRUE) {
+      return now;
+    }
+    return new Line(
+        Truth.TRUE,
+        EndpointReason.ANOTHER_NODE_MAY_FAIL,
+        "No report from %s just now. If that lasts some seconds, no other node may fail."
+            .formatted(String.join(", ", silent(seen))));
+  }
+
+  /** Selected nodes that did not answer the last poll, or have no recent report. */
+  static Set<String> silent(Snapshot seen) {
+    Set<String> silent = new TreeSet<>(seen.nodes().keySet());
+    seen.view().nodes().values().stream()
+        .filter(sight -> sight.failures() == 0 && sight.fresh(seen.now()).isPresent())
+        .forEach(sight -> silent.remove(sight.node()));
+    return silent;
+  }
+
+  private static Line of(Snapshot seen, Map<String, NodeReport> reports) {
+    Set<String> addresses = served(seen.addresses(), reports.values());
+    if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
     if (seen.nodes().size() == 1) {
@@ -106,26 +137,34 @@ public final class FaultTolerance implements AddressSurvival {
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. Add a third node.");
     }
+    int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
+    long able = reports.values().stream().filter(NodeReport::mayHold).count();
     String counts =
         "%d of %d nodes can hold the address and %d of %d API servers answer"
-            .formatted(seen.readyNodes(), seen.nodes().size(), seen.backendsUp(), seen.backends());
+            .formatted(able, seen.nodes().size(), up, seen.backends());
     Optional<String> needed =
-        seen.reports().keySet().stream()
+        reports.keySet().stream()
             .sorted()
-            .filter(node -> !survive(addresses, without(node, seen)))
+            .filter(node -> !survive(addresses, without(node, reports)))
             .findFirst();
     if (needed.isPresent()) {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; %s may not fail now.".formatted(counts, needed.get()));
+          "%s; %s may not fail now%s."
+              .formatted(
+                  counts,
+                  needed.get(),
+                  canBeHeld(addresses, without(needed.get(), reports))
+                      ? ": no node that could take over reaches two API servers"
+                      : ""));
     }
-    if (!keepsQuorum(seen)) {
+    if (!keepsQuorum(reports.size(), seen.nodes().size())) {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
           "%s; only %d of %d nodes report, and none of them may fail now: stacked etcd would lose its"
-                  .formatted(counts, seen.reports().size(), seen.nodes().size())
+                  .formatted(counts, reports.size(), seen.nodes().size())
               + " quorum.");
     }
     String even =
@@ -133,8 +172,12 @@ public final class FaultTolerance implements AddressSurvival {
             ? " %d nodes tolerate no more etcd failures than %d; an odd number is better."
                 .formatted(seen.nodes().size(), seen.nodes().size() - 1)
             : "";
+    String etcd =
+        up < seen.backends()
+            ? " Whether etcd survives the loss of a node is not checked here: see EtcdTopology."
+            : "";
     return new Line(
-        Truth.TRUE, EndpointReason.ANOTHER_NODE_MAY_FAIL, "%s.%s".formatted(counts, even));
+        Truth.TRUE, EndpointReason.ANOTHER_NODE_MAY_FAIL, "%s.%s%s".formatted(counts, even, etcd));
   }
 
   /**
@@ -170,8 +213,8 @@ public final class FaultTolerance implements AddressSurvival {
                     .anyMatch(r -> r.vrrp().stream().anyMatch(v -> v.address().equals(address))));
   }
 
-  private static List<NodeReport> without(String node, Snapshot seen) {
-    return seen.reports().entrySet().stream()
+  private static List<NodeReport> without(String node, Map<String, NodeReport> reports) {
+    return reports.entrySet().stream()
         .filter(report -> !report.getKey().equals(node))
         .map(report -> report.getValue())
         .toList();
@@ -181,7 +224,7 @@ public final class FaultTolerance implements AddressSurvival {
    * Whether stacked etcd keeps its quorum without one of the nodes that report. An API server
    * answers nothing without a quorum. For an external etcd, the EtcdTopology has the answer.
    */
-  private static boolean keepsQuorum(Snapshot seen) {
-    return seen.reports().size() - 1 > seen.nodes().size() / 2;
+  private static boolean keepsQuorum(int reporting, int nodes) {
+    return reporting - 1 > nodes / 2;
   }
 }

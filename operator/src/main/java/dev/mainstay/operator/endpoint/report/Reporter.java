@@ -23,35 +23,38 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the status if it changed, and one Event for each thing that happened. */
+/**
+ * Writes the status if it changed or is a minute old, and one Event for each thing that happened.
+ */
 public final class Reporter {
   private static final Duration WHILE_PROBING = Duration.ofSeconds(1);
 
   private final EventRecorder events;
   private final Clock clock;
+  private final Heartbeat heartbeat = new Heartbeat();
 
   public Reporter(EventRecorder events, Clock clock) {
     this.events = events;
     this.clock = clock;
   }
 
-  /** If a move is too new to be reported, the result says when to look again. */
+  /**
+   * The result says when to look again: when a move is old enough to be reported, a probe has its
+   * result, or the time in the status has to be renewed.
+   */
   public UpdateControl<ControlPlaneEndpoint> report(Snapshot seen, Memory memory, Outcome outcome) {
     List<Transition> moves = seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves();
     UpdateControl<ControlPlaneEndpoint> update = update(seen, memory, outcome, moves);
-    return Stream.of(
-            FailoverHistory.settling(moves, seen.now()),
-            Optional.of(WHILE_PROBING).filter(_ -> ClientPorts.pending(seen)))
-        .flatMap(Optional::stream)
-        .min(Comparator.naturalOrder())
-        .map(update::rescheduleAfter)
-        .orElse(update);
+    ControlPlaneEndpointStatus status = update.getResource().orElse(seen.endpoint()).getStatus();
+    Duration pause =
+        ClientPorts.pending(seen) ? WHILE_PROBING : heartbeat.pause(status, seen.now());
+    return update.rescheduleAfter(
+        FailoverHistory.settling(moves, seen.now())
+            .filter(left -> left.compareTo(pause) < 0)
+            .orElse(pause));
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
@@ -69,7 +72,9 @@ public final class Reporter {
                 memory.spans.time(Span.HOLDER_IN_DOUBT, doubt),
                 memory.spans.time(Span.ONE_SIDED, !seen.holders().oneSided().isEmpty())),
             failovers(seen, memory, outcome, moves));
-    if (after.equals(before)) {
+    if (before != null
+        && after.equals(before.with(before.conditions(), null))
+        && !heartbeat.due(before, seen.now())) {
       return UpdateControl.noUpdate();
     }
     // A status from a cache may be older than the last one that was written.
@@ -82,24 +87,32 @@ public final class Reporter {
         events.warning(seen.endpoint(), item.reason(), item.text());
       }
     }
-    return UpdateControl.patchStatus(carrier(seen.endpoint(), after));
+    return UpdateControl.patchStatus(
+        carrier(seen.endpoint(), after.with(after.conditions(), heartbeat.stamp(seen.now()))));
   }
 
   /** Reports an unexpected error on the resource. The reconcile is tried again. */
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> failed(
       ControlPlaneEndpoint endpoint, Exception error) {
+    if (heartbeat.explains(error, clock.instant())) {
+      return ErrorStatusUpdateControl.noStatusUpdate();
+    }
     ControlPlaneEndpointStatus before = status(endpoint);
     var conditions =
         new ConditionSet(conditions(before), endpoint.getMetadata().getGeneration(), clock);
     String message =
         "ControlPlaneEndpoint %s: %s. It is tried again; what runs is left as it is."
             .formatted(endpoint.getMetadata().getName(), error.getMessage());
+    // Nothing was checked, so the time stays. Conditions stay, too, until it is too old.
+    boolean old = Heartbeat.isOld(before, clock.instant());
+    Conditions.TYPES.stream()
+        .filter(type -> !Progress.TYPES.contains(type))
+        .filter(
+            type -> old || conditions(before).stream().noneMatch(c -> c.type().equals(type.text())))
+        .forEach(type -> conditions.put(type, Truth.UNKNOWN, EndpointReason.NOT_OBSERVED, message));
     conditions.put(ConditionType.READY, Truth.FALSE, EndpointReason.RECONCILE_FAILED, message);
     conditions.put(ConditionType.RECONCILING, Truth.TRUE, EndpointReason.RECONCILE_FAILED, message);
-    conditions.put(ConditionType.STALLED, Truth.FALSE, EndpointReason.NOT_STALLED, "");
-    Conditions.TYPES.stream()
-        .filter(type -> conditions.toList().stream().noneMatch(c -> c.type().equals(type.text())))
-        .forEach(type -> conditions.put(type, Truth.UNKNOWN, EndpointReason.NOT_OBSERVED, message));
+    conditions.put(ConditionType.STALLED, Progress.NOT_STALLED);
     ControlPlaneEndpointStatus after = withConditions(before, conditions.toList());
     return after.equals(before)
         ? ErrorStatusUpdateControl.noStatusUpdate()
@@ -138,18 +151,7 @@ public final class Reporter {
     return old == null
         ? new ControlPlaneEndpointStatus(
             null, null, null, null, null, null, null, null, null, null, conditions)
-        : new ControlPlaneEndpointStatus(
-            old.observedGeneration(),
-            old.endpoint(),
-            old.holder(),
-            old.readyNodes(),
-            old.backends(),
-            old.virtualIPs(),
-            old.nodes(),
-            old.ports(),
-            old.failover(),
-            old.switchover(),
-            conditions);
+        : old.with(conditions, old.probe());
   }
 
   /**

@@ -6,7 +6,11 @@ import dev.mainstay.operator.status.Truth;
 
 /** The states of the condition ServiceUsesEndpoint. */
 public final class ServiceTexts {
-  public static final Line NOT_REQUESTED = no(EndpointReason.NOT_REQUESTED, "");
+  public static final Line NOT_REQUESTED =
+      no(
+          EndpointReason.NOT_REQUESTED,
+          "spec.kubernetesService is not VirtualIP, so Service default/kubernetes is left to the API"
+              + " servers.");
 
   private static final String FLAG = "--endpoint-reconciler-type=none";
   private static final String GUIDE = "docs/kubernetes-service.md has the commands.";

@@ -22,6 +22,7 @@ class ClusterUseTest {
     "192.0.2.100:6443, true",
     "https://192.0.2.100:6443, true",
     "192.0.2.100, true",
+    "https://192.0.2.100, false",
     "https://cp.example.com:6443, true",
     "https://192.0.2.100:8443, false",
     "https://192.0.2.11:6443, false",
@@ -34,16 +35,31 @@ class ClusterUseTest {
     // When
     Line line =
         ClusterUse.of(
-            ADDRESSES, 6443, List.of(new NamedServer("kube-system/kube-proxy", server)), DNS);
+            ADDRESSES, 6443, 6443, List.of(new NamedServer("kube-system/kube-proxy", server)), DNS);
 
     // Then
     assertThat(line.truth()).isEqualTo(Truth.of(uses));
-    assertThat(line.message().contains("kube-system/kube-proxy")).isNotEqualTo(uses);
+    assertThat(line.message()).contains("ConfigMap kube-system/kube-proxy");
+    assertThat(line.message().contains("pod network")).isEqualTo(uses);
   }
 
   @Test
   void conditionIsTrueWithoutKubeadmConfigMaps() {
-    assertThat(ClusterUse.of(ADDRESSES, 6443, List.of(), DNS).truth()).isEqualTo(Truth.TRUE);
+    // When
+    Line line = ClusterUse.of(ADDRESSES, 6443, 6443, List.of(), DNS);
+
+    // Then
+    assertThat(line.truth()).isEqualTo(Truth.TRUE);
+    assertThat(line.message()).contains("nothing was checked");
+  }
+
+  @Test
+  void endpointOfKubeadmWithoutPortMeansThePortOfTheApiServers() {
+    // Given
+    var named = List.of(new NamedServer(NamedServer.KUBEADM, "192.0.2.100"));
+
+    // Then
+    assertThat(ClusterUse.of(ADDRESSES, 8443, 6443, named, DNS).truth()).isEqualTo(Truth.FALSE);
   }
 
   @ParameterizedTest

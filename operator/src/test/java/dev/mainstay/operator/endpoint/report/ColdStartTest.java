@@ -30,6 +30,9 @@ class ColdStartTest {
           https://192.0.2.100:8443,   False KubeletNeedsVirtualIP
           https://192.0.2.100:6443,   False KubeletNeedsVirtualIP
           https://cp.lab:8443,        False KubeletNeedsVirtualIP
+          https://127.0.0.1:8443,     False KubeletNeedsVirtualIP
+          https://192.0.2.11:8443,    False KubeletNeedsVirtualIP
+          https://lb.lab:8443,        True KubeletsBypassVirtualIP
           https://nowhere.lab:8443,   Unknown NotObserved
           '',                         Unknown NotObserved
           'https://[not a url',       Unknown NotObserved
@@ -62,6 +65,7 @@ class ColdStartTest {
   private static Line line(String server) {
     return ColdStart.of(
         List.of(VIP),
+        8443,
         Map.of("cp-1", "192.0.2.11", "cp-2", "192.0.2.12"),
         Map.of("cp-1", "https://192.0.2.11:6443", "cp-2", server),
         NAMES);

@@ -92,7 +92,7 @@ class FaultToleranceTest {
     // When
     Truth disruption =
         FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, NOW).survives();
-    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, second));
+    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
 
     // Then
     assertThat(disruption).isEqualTo(survives);
@@ -111,7 +111,7 @@ class FaultToleranceTest {
     // When
     Truth disruption =
         FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", NOW).survives();
-    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused));
+    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
 
     // Then
     assertThat(disruption).isEqualTo(Truth.TRUE);

@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReporterTest {
   private static final Instant NOW = SnapshotBuilder.NOW;
 
+  private final Reporter reporter = new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC));
+
   /** Both endpoints have their own keepalived on node cp-1. */
   @ParameterizedTest
   @CsvSource({"this, Switchover, RollOut", "another, Failover, NodeSilent"})
@@ -72,7 +74,6 @@ class ReporterTest {
   @Test
   void withdrawalIsLookedAtAgainWhenItCanBeReported() {
     // Given
-    var reporter = new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC));
     var memory = new Memory("uid", () -> 0);
     Snapshot both = AnnouncementTest.snapshot("MASTER MASTER");
     Snapshot one = AnnouncementTest.snapshot("MASTER FAULT");
@@ -82,7 +83,7 @@ class ReporterTest {
     var after = reporter.report(one, memory, outcome(one, new Step.Done()));
 
     // Then
-    assertThat(before.getScheduleDelay()).isEmpty();
+    assertThat(before.getScheduleDelay()).contains(60_000L);
     assertThat(after.getScheduleDelay()).contains(3001L);
   }
 
@@ -91,7 +92,6 @@ class ReporterTest {
   void failoversCountFromEndOfFirstRollOut() {
     // Given
     Snapshot seen = new SnapshotBuilder(Specs.with("")).build();
-    var reporter = new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC));
     var memory = new Memory("uid", () -> 0);
     var waits = new Step.Wait(EndpointReason.ROLLING, "");
 
@@ -100,6 +100,75 @@ class ReporterTest {
     assertThat(status(reporter.report(seen, memory, outcome(seen, new Step.Done()))).failover())
         .extracting(FailoverStatus::since)
         .isEqualTo(NOW.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          time in the status,   written, next look in s
+          2026-01-01T00:00:00Z, false,   60
+          2025-12-31T23:59:30Z, false,   30
+          2025-12-31T23:59:03Z, true,    60
+          2025-12-31T23:00:00Z, true,    60
+          2026-01-01T05:00:00Z, true,    60
+          yesterday,            true,    60
+          """)
+  void unchangedStatusIsWrittenOnceAMinute(String time, boolean written, long seconds) {
+    // When
+    var told = report(statusOf(time));
+
+    // Then
+    assertThat(told.getResource().map(e -> e.getStatus().probe().time()).orElse(null))
+        .isEqualTo(written ? NOW.toString() : null);
+    assertThat(told.getScheduleDelay()).contains(seconds * 1000);
+  }
+
+  @Test
+  void olderDefinitionGetsTheStatusWithoutTheTime() {
+    // Given
+    var refusal =
+        new IllegalStateException(
+            "failed to create typed patch object: .status.probe: field not declared in schema");
+    var afterRefusal = reporter.failed(snapshot(null).endpoint(), new RuntimeException(refusal));
+
+    // When
+    ControlPlaneEndpointStatus written = status(report(null));
+
+    // Then
+    assertThat(afterRefusal.getResource()).isEmpty();
+    assertThat(written.probe()).isNull();
+    assertThat(report(written).getResource()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2025-12-31T23:59:00Z, NotPaused", "2025-12-31T23:56:00Z, NotObserved"})
+  void failedReconcileKeepsTheTimeAndGivesUpOldConditions(String time, String reason) {
+    // When
+    var told = reporter.failed(snapshot(statusOf(time)).endpoint(), new RuntimeException("no"));
+
+    // Then
+    ControlPlaneEndpointStatus status = told.getResource().orElseThrow().getStatus();
+    assertThat(status.probe().time()).isEqualTo(time);
+    assertThat(status.conditions())
+        .extracting(c -> c.type() + " " + c.reason())
+        .contains("Paused " + reason, "Ready ReconcileFailed");
+  }
+
+  /** The status that {@link #report} would write again, with this time. */
+  private ControlPlaneEndpointStatus statusOf(String time) {
+    ControlPlaneEndpointStatus first = status(report(null));
+    return first.with(first.conditions(), new ControlPlaneEndpointStatus.Probe(time));
+  }
+
+  private UpdateControl<ControlPlaneEndpoint> report(ControlPlaneEndpointStatus before) {
+    Snapshot seen = snapshot(before);
+    return reporter.report(seen, new Memory("uid", () -> 0), outcome(seen, new Step.Done()));
+  }
+
+  private static Snapshot snapshot(ControlPlaneEndpointStatus before) {
+    return new SnapshotBuilder(Specs.with("")).status(before).build();
   }
 
   private static ControlPlaneEndpointStatus status(UpdateControl<ControlPlaneEndpoint> told) {

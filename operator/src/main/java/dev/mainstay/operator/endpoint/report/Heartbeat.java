@@ -1,0 +1,82 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Probe;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when {@code status.probe.time} is renewed, which shows that a status is current. */
+final class Heartbeat {
+  private static final Duration EVERY = Duration.ofMinutes(1);
+
+  /** A reconcile that comes a little early renews the time, so that no further one is needed. */
+  private static final Duration EARLY = Duration.ofSeconds(5);
+
+  private static final Duration OLD = Duration.ofMinutes(3);
+
+  /** Time after which the field is tried again with a CRD that lacked it. */
+  private static final Duration RETRY = Duration.ofMinutes(10);
+
+  private volatile @Nullable Instant refused;
+
+  /** What to write now; null while the CRD lacks the field. */
+  @Nullable Probe stamp(Instant now) {
+    Instant at = refused;
+    return at != null && Duration.between(at, now).abs().compareTo(RETRY) < 0
+        ? null
+        : new Probe(now.truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  /** Whether a status has to be written although nothing in it has changed. */
+  boolean due(ControlPlaneEndpointStatus status, Instant now) {
+    return stamp(now) != null && left(status, now).compareTo(EARLY) <= 0;
+  }
+
+  /** When to reconcile again after this status was written or kept. */
+  Duration pause(ControlPlaneEndpointStatus status, Instant now) {
+    Duration left = left(status, now);
+    return left.isPositive() ? left : EVERY;
+  }
+
+  /**
+   * Whether the API server has refused a status because of this field. Server-side apply refuses
+   * the whole status if an older CRD lacks one field, so the next ones are written without it.
+   */
+  boolean explains(Exception error, Instant now) {
+    boolean unknownField =
+        Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
+            .limit(10)
+            .map(cause -> String.valueOf(cause.getMessage()))
+            .anyMatch(text -> text.contains(".status.probe: field not declared in schema"));
+    if (unknownField) {
+      refused = now;
+    }
+    return unknownField;
+  }
+
+  /** Whether the status is too old to say anything about the present. */
+  static boolean isOld(@Nullable ControlPlaneEndpointStatus status, Instant now) {
+    return age(status, now).filter(age -> age.compareTo(OLD) > 0).isPresent();
+  }
+
+  private static Duration left(ControlPlaneEndpointStatus status, Instant now) {
+    return age(status, now).map(EVERY::minus).orElse(Duration.ZERO);
+  }
+
+  /** A time in the future counts as well: the last leader's clock may have been ahead. */
+  private static Optional<Duration> age(@Nullable ControlPlaneEndpointStatus status, Instant now) {
+    try {
+      return Optional.ofNullable(status)
+          .map(ControlPlaneEndpointStatus::probe)
+          .map(probe -> Duration.between(Instant.parse(probe.time()), now).abs());
+    } catch (DateTimeException e) {
+      return Optional.empty(); // somebody edited the status
+    }
+  }
+}
