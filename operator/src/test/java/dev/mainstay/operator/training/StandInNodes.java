@@ -45,7 +45,7 @@ final class StandInNodes implements AutoCloseable {
 
   private final ObjectStore objects;
   private final int count;
-  private final StandInClientPort clients;
+  private final List<StandInClientPort> clients;
   private final List<HttpServer> servers = new ArrayList<>();
   private final Set<Integer> configured = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -87,7 +87,9 @@ final class StandInNodes implements AutoCloseable {
            "spec": {"nodeName": "cp-%1$d"}, "status": {"hostIP": "127.0.0.%1$d"}}"""
               .formatted(i));
     }
-    clients = new StandInClientPort(VIRTUAL_IP, 8443);
+    // The second one is for tests that change spec.port.
+    clients =
+        List.of(new StandInClientPort(VIRTUAL_IP, 8443), new StandInClientPort(VIRTUAL_IP, 8444));
     int slot = serve();
     // The agents answer from the start, so the endpoint must already have their ports. A new
     // endpoint would not get these ports, because another program uses them.
@@ -117,7 +119,9 @@ final class StandInNodes implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    clients.close();
+    for (StandInClientPort port : clients) {
+      port.close();
+    }
     stop();
     threads.shutdownNow();
   }
