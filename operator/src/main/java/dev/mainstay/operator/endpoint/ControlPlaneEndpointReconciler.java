@@ -177,9 +177,16 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     }
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
     removal.keepFinalizer(endpoint);
+    // First, because other checks may object to a mistaken edit without naming the cause.
+    Verdict edit = EditPolicy.mayApply(seen);
+    boolean held = !(edit instanceof Verdict.Allow);
+    if (held) {
+      seen = gatherer.asServed(seen, memory);
+    }
     EndpointPlan plan = seen.plan();
     ServiceOutcome service = Objects.requireNonNull(keeper).step(seen, false);
-    Outcome outcome = applied(seen, memory, plan, verdict(seen, plan, service)).with(service);
+    Verdict verdict = held ? edit : verdict(seen, plan, service);
+    Outcome outcome = applied(seen, memory, plan, verdict).with(service);
     UpdateControl<ControlPlaneEndpoint> told = reporter.report(seen, memory, outcome);
     Duration pause =
         Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
@@ -208,9 +215,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private Verdict verdict(Snapshot seen, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
-            // Other checks may object to a mistaken edit, too, but would not name the cause.
-            EditPolicy.mayApply(seen),
-            // This check comes early: waiting for agents starts them, and they need ports.
+            // This check comes first: waiting for agents starts them, and they need ports.
             seen.numbers(),
             service.mayDropAddresses(),
             AddressConflicts.noKubeletTookOurs(seen),

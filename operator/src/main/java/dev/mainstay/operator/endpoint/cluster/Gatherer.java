@@ -9,9 +9,9 @@ import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.ServedSpec;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
-import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
 import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
@@ -32,16 +32,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +48,6 @@ import org.jspecify.annotations.Nullable;
  * stale.
  */
 public final class Gatherer {
-  static final Comparator<ControlPlaneEndpoint> OLDEST_FIRST =
-      Comparator.comparing((ControlPlaneEndpoint e) -> e.getMetadata().getCreationTimestamp())
-          .thenComparing(e -> e.getMetadata().getName());
-
   private final Departures departures;
   private final PodRefusals refusals;
   private final Sources sources;
@@ -90,6 +84,19 @@ public final class Gatherer {
   public Snapshot gather(ControlPlaneEndpoint endpoint, Memory memory) {
     probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
+    return gather(endpoint, memory, question -> probes.surroundings().look(name, question));
+  }
+
+  /** The same for the spec that is served. Two questions would displace each other for ever. */
+  public Snapshot asServed(Snapshot wanted, Memory memory) {
+    return gather(ServedSpec.of(wanted), memory, question -> wanted.surroundings());
+  }
+
+  private Snapshot gather(
+      ControlPlaneEndpoint endpoint,
+      Memory memory,
+      Function<Surroundings.Question, Surroundings.Findings> surroundings) {
+    String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
     List<String> addresses = endpoint.getSpec().addresses();
     List<Node> all = sources.nodes.all();
@@ -118,17 +125,14 @@ public final class Gatherer {
             sources.configMaps.list(c -> true).toList(),
             sources.endpoints.list(e -> true).map(e -> e.getMetadata().getName()).collect(toSet()));
     Surroundings.Findings found =
-        probes
-            .surroundings()
-            .look(
-                name,
-                new Surroundings.Question(
-                    apiServers(nodes),
-                    facts.apiPort(),
-                    names(view, servers),
-                    addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
-                    endpoint.getSpec().port(),
-                    numbers.portsToTry()));
+        surroundings.apply(
+            new Surroundings.Question(
+                apiServers(nodes),
+                facts.apiPort(),
+                names(view, servers),
+                addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
+                endpoint.getSpec().port(),
+                numbers.portsToTry()));
     DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
     Allocation previous =
         RunningConfigs.inUse(
@@ -137,7 +141,12 @@ public final class Gatherer {
         endpoint,
         now,
         nodes,
-        new Snapshot.Cluster(all, facts.apiPort(), facts.serviceRanges(), older(endpoint), servers),
+        new Snapshot.Cluster(
+            all,
+            facts.apiPort(),
+            facts.serviceRanges(),
+            Precedence.older(endpoint, sources),
+            servers),
         daemonSets,
         pods,
         refusals.of(daemonSets, pods, nodes),
@@ -212,40 +221,7 @@ public final class Gatherer {
     return names;
   }
 
-  private List<Other> older(ControlPlaneEndpoint endpoint) {
-    return sources
-        .endpoints
-        .list(e -> comesFirst(e, endpoint, this::serves))
-        .sorted(OLDEST_FIRST)
-        .map(e -> new Other(e.getMetadata().getName(), e.getSpec()))
-        .toList();
-  }
-
-  /**
-   * Whether another endpoint wins where both want the same. The older one does. But if somebody
-   * adds a virtual IP to it that the younger one serves, the younger one keeps it.
-   */
-  static boolean comesFirst(
-      ControlPlaneEndpoint other,
-      ControlPlaneEndpoint own,
-      BiPredicate<ControlPlaneEndpoint, String> serves) {
-    List<String> shared = new ArrayList<>(own.getSpec().addresses());
-    shared.retainAll(other.getSpec().addresses());
-    boolean theirs = shared.stream().anyMatch(address -> serves.test(other, address));
-    boolean ours = shared.stream().anyMatch(address -> serves.test(own, address));
-    return theirs == ours ? OLDEST_FIRST.compare(other, own) < 0 : theirs;
-  }
-
-  private boolean serves(ControlPlaneEndpoint endpoint, String address) {
-    String name = Names.vip(endpoint.getMetadata().getName());
-    return sources
-        .configMaps
-        .list(config -> config.getMetadata().getName().equals(name))
-        .flatMap(config -> writtenVrrp(config).values().stream())
-        .anyMatch(text -> NodeHead.names(text, address));
-  }
-
-  private static Map<String, String> writtenVrrp(@Nullable ConfigMap config) {
+  static Map<String, String> writtenVrrp(@Nullable ConfigMap config) {
     Map<String, String> byNode = new HashMap<>();
     if (config != null && config.getData() != null) {
       config

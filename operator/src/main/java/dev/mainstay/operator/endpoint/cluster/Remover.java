@@ -132,6 +132,7 @@ public final class Remover {
         state.holders().stream()
             .filter(s.nodes()::contains)
             .forEach(node -> memory.lastHolder = node);
+        memory.kept = kept(seen);
         stopVrrp(seen, settings, s.nodes(), s.mayKeep() ? kept(seen) : Set.of());
         yield Optional.of(
             "Removing: keepalived of %s is told to stop.".formatted(String.join(", ", s.nodes())));
@@ -178,7 +179,7 @@ public final class Remover {
   private void release(Snapshot seen, Memory memory, Set<String> unconfirmed) {
     applier.deleteLeases(seen.name());
     ControlPlaneEndpoint endpoint = seen.endpoint();
-    Set<String> kept = kept(seen);
+    Set<String> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;
     if (!kept.isEmpty()) {
       events.normal(
           endpoint,

@@ -97,7 +97,7 @@ public final class Sources {
   Optional<String> oldestWithService() {
     return endpoints
         .list(e -> e.getSpec().servesKubernetesService())
-        .min(Gatherer.OLDEST_FIRST)
+        .min(Precedence.OLDEST_FIRST)
         .map(e -> e.getMetadata().getName());
   }
 

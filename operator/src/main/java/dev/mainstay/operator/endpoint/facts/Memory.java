@@ -74,6 +74,9 @@ public final class Memory {
   /** Node that held the virtual IPs when the removal stopped it; null before that. */
   public @Nullable String lastHolder;
 
+  /** Virtual IPs that the removal has left there. */
+  public Set<String> kept = Set.of();
+
   private @Nullable Made made;
 
   /** Workloads, and what they were made from. */

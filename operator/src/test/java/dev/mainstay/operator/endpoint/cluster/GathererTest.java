@@ -75,8 +75,8 @@ class GathererTest {
         (e, a) -> e.getMetadata().getName().equals("older") ? older : younger;
 
     // Then
-    assertThat(Gatherer.comesFirst(first, second, serves)).isEqualTo(winner.equals("older"));
-    assertThat(Gatherer.comesFirst(second, first, serves)).isEqualTo(winner.equals("younger"));
+    assertThat(Precedence.comesFirst(first, second, serves)).isEqualTo(winner.equals("older"));
+    assertThat(Precedence.comesFirst(second, first, serves)).isEqualTo(winner.equals("younger"));
   }
 
   private static ControlPlaneEndpoint endpoint(String name, String created) {

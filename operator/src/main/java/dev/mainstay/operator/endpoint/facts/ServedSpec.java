@@ -1,0 +1,68 @@
+package dev.mainstay.operator.endpoint.facts;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.NodeSelector;
+import dev.mainstay.api.v1alpha1.VirtualIP;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Placement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Undoes an edit that is held back, for the status only. Otherwise the probes would ask an address
+ * or a port that nobody serves, raise false alerts, and miss an outage of the real one.
+ */
+public final class ServedSpec {
+  private ServedSpec() {}
+
+  /** A copy of the resource with the addresses, the port and the nodes of its data plane. */
+  public static ControlPlaneEndpoint of(Snapshot seen) {
+    ControlPlaneEndpointSpec spec = seen.spec();
+    RunningConfig own = seen.planes().own();
+    Map<String, String> labels = own.nodeLabels().orElse(spec.nodeLabels());
+    var copy = new ControlPlaneEndpoint();
+    copy.setMetadata(seen.endpoint().getMetadata());
+    copy.setStatus(seen.endpoint().getStatus());
+    copy.setSpec(
+        new ControlPlaneEndpointSpec(
+            virtualIps(seen),
+            own.hasOtherPortThan(spec.port())
+                ? own.ports().stream().min(Comparator.naturalOrder()).orElseThrow()
+                : spec.port(),
+            spec.provider(),
+            labels.isEmpty() ? null : new NodeSelector(labels),
+            spec.failover(),
+            spec.healthCheck(),
+            spec.loadBalancer(),
+            spec.haproxyKeepalived(),
+            spec.kubeVip(),
+            spec.deletionPolicy(),
+            spec.paused(),
+            spec.kubernetesService()));
+    return copy;
+  }
+
+  /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
+  private static List<VirtualIP> virtualIps(Snapshot seen) {
+    String texts = String.join("", seen.writtenVrrp().values());
+    return seen.planes().given().stream()
+        .sorted()
+        .sorted(Comparator.comparingInt(address -> texts.indexOf(" address=" + address + "/")))
+        .map(address -> virtualIp(seen, address))
+        .toList();
+  }
+
+  private static VirtualIP virtualIp(Snapshot seen, String address) {
+    List<String> nics =
+        Stream.ofNullable(seen.allocation().instances().get(address))
+            .flatMap(instance -> instance.seats().values().stream())
+            .map(Allocation.Seat::iface)
+            .filter(nic -> !nic.equals(Placement.LOOPBACK))
+            .distinct()
+            .toList();
+    return new VirtualIP(address, nics.size() == 1 ? nics.getFirst() : null, null);
+  }
+}
