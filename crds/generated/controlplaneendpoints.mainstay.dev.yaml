@@ -47,6 +47,10 @@ spec:
       name: Age
       priority: 0
       type: date
+    - jsonPath: .status.probe.time
+      name: Observed
+      priority: 0
+      type: date
     name: v1alpha1
     schema:
       openAPIV3Schema:

@@ -39,6 +39,10 @@ spec:
       name: Age
       priority: 0
       type: date
+    - jsonPath: .status.probe.time
+      name: Observed
+      priority: 0
+      type: date
     - jsonPath: .status.quorum.learners
       name: Learners
       priority: 1

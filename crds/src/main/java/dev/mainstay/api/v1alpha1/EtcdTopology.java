@@ -37,6 +37,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
+    name = "Observed",
+    jsonPath = ".status.probe.time",
+    type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
     name = "Learners",
     jsonPath = ".status.quorum.learners",
     type = AdditionalPrinterColumn.Type.INTEGER,
