@@ -2,6 +2,9 @@ package dev.mainstay.operator.endpoint.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.status.Line;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,29 @@ class ColdStartTest {
             ColdStart.names(
                 List.of("https://192.0.2.1:6443", "https://cp.lab:1", "", "https://[::1]:6443")))
         .containsExactly("cp.lab");
+  }
+
+  @ParameterizedTest(name = "kubelet uses {0}, lifetime was {1}: needed {2}")
+  @CsvSource({
+    "https://192.0.2.100:6443, seconds=12, true",
+    "https://192.0.2.11:6443, forever, false",
+    "'', forever, true",
+    "'', seconds=12, false"
+  })
+  void unknownKubeletChangesNoLifetime(String server, String lifetime, boolean needed) {
+    // Given
+    var kubelet = new NodeReport.Kubelet(server);
+    var report =
+        new NodeReport("cp-1", List.of(), null, Map.of(), List.of(), List.of(), false, kubelet);
+    var seen =
+        new SnapshotBuilder(Specs.with("port: 6443"))
+            .node("cp-1", "192.0.2.11", false)
+            .report("cp-1", report)
+            .written("cp-1", "# mainstay lifetime " + lifetime + "\n")
+            .build();
+
+    // Then
+    assertThat(ColdStart.kubeletNeedsAddress(seen)).isEqualTo(needed);
   }
 
   private static Line line(String server) {
