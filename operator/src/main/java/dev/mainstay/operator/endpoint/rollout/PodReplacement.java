@@ -68,6 +68,28 @@ final class PodReplacement {
         .or(() -> Optional.of(replaced(next)));
   }
 
+  /**
+   * An old agent that refuses to start serves nothing, and the load balancers would wait for it for
+   * ever. It is replaced out of turn, because the new one may accept the configuration.
+   */
+  static Optional<Step> refusingAgent(RolloutState s) {
+    String wanted = s.wantedTemplates().getOrDefault(Component.VIP, "");
+    return Peers.members(s).stream()
+        .filter(node -> s.up(node) && s.refusesToStart(node))
+        .flatMap(node -> s.pod(Component.VIP, node).stream())
+        .filter(pod -> outdated(pod, wanted))
+        .findFirst()
+        .map(pod -> outOfTurn(s, pod));
+  }
+
+  /** Replaces the pod, after its DaemonSet has got the newest template. */
+  static Step outOfTurn(RolloutState s, Pod pod) {
+    String wanted = s.wantedTemplates().getOrDefault(pod.component(), "");
+    return wanted.equals(s.templates().get(pod.component()))
+        ? replaced(pod)
+        : new Apply(pod.component());
+  }
+
   private static boolean outdated(Pod pod, String wanted) {
     return !pod.template().equals(wanted);
   }

@@ -54,11 +54,7 @@ final class ProviderChange {
         .filter(pod -> pod.component().equals(Component.VIP) && s.up(pod.node()))
         .filter(pod -> !pod.ready() && !pod.deleting() && !pod.template().equals(wanted))
         .findFirst()
-        .map(
-            pod ->
-                wanted.equals(s.templates().get(Component.VIP))
-                    ? new Step.ReplacePod(pod.component(), pod.node(), pod.name())
-                    : new Step.Apply(Component.VIP));
+        .map(pod -> PodReplacement.outOfTurn(s, pod));
   }
 
   /**

@@ -40,6 +40,7 @@ public final class Rollout {
             Peers::joinersTold,
             ProviderChange::next,
             Peers::refusalsAnswered,
+            PodReplacement::refusingAgent,
             Rollout::moreExist,
             // Without a holder, only a repair of these can help.
             s ->

@@ -124,6 +124,22 @@ class PeersTest {
     assertThat(cluster.next()).isEqualTo(new WriteVrrp("c", cluster.text("c")));
   }
 
+  /** Earlier agents refuse a configuration while one of its networks is missing. */
+  @Test
+  void oldAgentThatRefusesToStartIsReplacedBeforeTheLoadBalancers() {
+    // Given
+    FakeCluster cluster = formed("a", "b", "c");
+    cluster.running.remove("c");
+    cluster.refused.put("c", "198.51.100.13 is no address of this node");
+
+    // When
+    cluster.want("v2");
+
+    // Then
+    assertThat(cluster.run())
+        .startsWith(new Apply(Component.VIP), new Step.ReplacePod(Component.VIP, "c", "vip-c"));
+  }
+
   @Test
   void nodeThatDoesNotHearHolderStopsRollOut() {
     // Given
