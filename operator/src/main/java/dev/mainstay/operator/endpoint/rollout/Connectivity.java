@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which nodes have a link to the network of which virtual IP, by their last reports. A node that
@@ -25,7 +27,7 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
     Map<String, Set<String>> offline = new TreeMap<>();
     Map<String, Set<String>> online = new TreeMap<>();
     Set<String> members = plan.candidates();
-    Set<String> reporting = seen.reports().keySet();
+    Map<String, NodeReport> reports = seen.reports();
     for (Instance instance : plan.instances()) {
       Set<String> without = new TreeSet<>();
       Set<String> with = new TreeSet<>();
@@ -33,9 +35,11 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
         if (!members.contains(node.name())) {
           continue;
         }
-        if (!plan.spec().routed() && isOffline(node, instance)) {
+        if (!plan.spec().routed()
+            && isOffline(node, instance)
+            && !takesPart(reports.get(node.name()), instance.address())) {
           without.add(node.name());
-        } else if (seen.ready(node.name()) || reporting.contains(node.name())) {
+        } else if (seen.ready(node.name()) || reports.containsKey(node.name())) {
           with.add(node.name());
         }
       }
@@ -43,6 +47,16 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
       online.put(instance.address(), with);
     }
     return new Connectivity(offline, online);
+  }
+
+  /**
+   * The list of interfaces follows a link that is back only after ten seconds, the state at once.
+   */
+  private static boolean takesPart(@Nullable NodeReport report, String address) {
+    return report != null
+        && report.vrrp().stream()
+            .filter(vrrp -> vrrp.address().equals(address))
+            .anyMatch(vrrp -> vrrp.state().equals("MASTER") || vrrp.state().equals("BACKUP"));
   }
 
   /** A node that joined while the network was down is no candidate for its address. */

@@ -84,6 +84,42 @@ class TwoNetworksInNamespacesTest {
             SECOND_SERVED, "198.51.100.100: BACKUP FAULT MASTER 1", SECOND_SERVED, SECOND_SERVED);
   }
 
+  /** The operator has changed the provider of two nodes, and no kube-vip runs yet. */
+  @Test
+  void lastKeepalivedLeavesBothAddressesReachableWithStrictArp() throws IOException {
+    // When
+    List<String> seen =
+        run(
+            """
+            plug 1 2 3
+            mount -o remount,rw /proc/sys
+            ip netns exec cp-1 sh -c 'echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore'
+            boot 1
+            settles $SECOND "MASTER NONE NONE 1"
+            cat >/run/cp-1/vip/.new <<END
+            # mainstay endpoint=main node=cp-1 generation=2
+            # mainstay instance address=$FIRST/32 interface=eth0 network=0
+            # mainstay keep address=$FIRST/32 interface=eth0 source=192.0.2.11
+            # mainstay instance address=$SECOND/32 interface=eth1 network=1
+            # mainstay keep address=$SECOND/32 interface=eth1 source=198.51.100.11
+            END
+            mv /run/cp-1/vip/.new /run/cp-1/vip/cp-1.conf
+            for _ in $(seq 100); do grep -q Stopped /run/cp-1/log && break || sleep 0.2; done
+            sleep 3
+            ip netns exec cp-2 arping -q -c 1 -w 3 -I eth0 $FIRST && echo "first answers"
+            ip netns exec cp-2 arping -q -c 1 -w 3 -I eth1 $SECOND && echo "second answers"
+            grep -q Stopped /run/cp-1/log && echo "keepalived has ended"
+            """);
+
+    // Then
+    assertThat(seen)
+        .containsExactly(
+            "198.51.100.100: MASTER NONE NONE 1",
+            "first answers",
+            "second answers",
+            "keepalived has ended");
+  }
+
   private List<String> run(String script) throws IOException {
     var plan =
         new EndpointPlan(

@@ -88,6 +88,20 @@ class NetworkFaultsTest {
     assertThat(cluster.nodes.pods.get(Component.LB_A)).containsEntry("1", "v1");
   }
 
+  @Test
+  void addressOfNetworkThatHasJustReturnedIsKeptWhileTheProviderChanges() {
+    // Given
+    var cluster = new NetworkedCluster(KEEPALIVED, 3, 2);
+    cluster.nodes.names.forEach(node -> cluster.nodes.justPlugged.add(new Cable(node, 1)));
+
+    // When
+    cluster.provider = KUBE_VIP;
+
+    // Then
+    assertThat(cluster.run())
+        .anyMatch(step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), address(1)));
+  }
+
   /** Node 1 has both Leases at first. */
   @ParameterizedTest(name = "pulled on {0}: node {1}")
   @CsvSource({"1, 2", "1 2, 3", "2 3, 1", "1 2 3, 1"})

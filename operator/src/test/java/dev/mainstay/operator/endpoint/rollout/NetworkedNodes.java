@@ -31,6 +31,9 @@ final class NetworkedNodes {
 
   final List<Cable> pulled = new ArrayList<>();
 
+  /** Interfaces that work again, and that the operator does not count before ten seconds. */
+  final List<Cable> justPlugged = new ArrayList<>();
+
   /** Interfaces that were made again since their kube-vip has started. */
   final List<Cable> renewed = new ArrayList<>();
 
@@ -114,7 +117,7 @@ final class NetworkedNodes {
     for (int network = 0; network < networks; network++) {
       boolean online = online(network).contains(node);
       boolean has = has(node, network);
-      if (online) {
+      if (online && !justPlugged.contains(new Cable(node, network))) {
         String own = "10.0.%d.%s/24".formatted(network, node);
         nics.add(new NodeReport.Nic("eth" + network, null, List.of(own)));
       }
