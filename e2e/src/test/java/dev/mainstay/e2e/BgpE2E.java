@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class BgpE2E {
   private static final String NAME = "routed";
   private static final String VIRTUAL_IP = "198.51.100.10";
+  private static final String LABEL = "example.com/routed";
   private static final int PORT = 6443;
   private static final long ASN = 64512;
   private static final int HOLD_SECONDS = 9;
@@ -38,6 +39,7 @@ class BgpE2E {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
     KubeVipE2E.loadImage(cluster);
+    cluster.kubectl("label", "nodes", "--all", "--overwrite", LABEL + "=yes").orThrow("label");
     router = cluster.router(cluster.virtualIp(5), VIRTUAL_IP, PORT, ASN);
     cluster.apply(
         """
@@ -47,11 +49,12 @@ class BgpE2E {
         spec:
           provider: KubeVip
           deletionPolicy: Delete
+          nodeSelector: {matchLabels: {%s: "yes"}}
           virtualIPs: [{address: %s}]
           kubeVip:
             bgp: {asn: %d, holdTimeSeconds: %d, peers: [{address: %s, asn: %d}]}
         """
-            .formatted(NAME, VIRTUAL_IP, ASN, HOLD_SECONDS, router.address(), Router.ASN));
+            .formatted(NAME, LABEL, VIRTUAL_IP, ASN, HOLD_SECONDS, router.address(), Router.ASN));
     awaitReady();
   }
 
@@ -137,6 +140,27 @@ class BgpE2E {
         cluster.faults().startApiServer(node);
       }
     }
+  }
+
+  /** With the address, the machine would send its own requests to itself. */
+  @Test
+  void nodeThatLeavesHasLostTheAddressWhenItsPodsEnd() {
+    // Given
+    LabNode node = cluster.nodes().getLast();
+    String selector = "mainstay.dev/component=vip,mainstay.dev/endpoint=" + NAME;
+
+    // When
+    cluster.kubectl("label", "node", node.name(), LABEL + "-").orThrow("label");
+
+    // Then
+    Waiting.until(
+        "the agent of " + node.name() + " has ended",
+        LONG,
+        Duration.ofSeconds(1),
+        () -> !Pods.all(cluster, "{..nodeName}", "-l", selector).contains(node.name()));
+    assertThat(cluster.kernelHolders(VIRTUAL_IP, List.of(node))).isEmpty();
+    awaitUse(node, false);
+    assertThat(cluster.others(node)).allMatch(router::uses);
   }
 
   private static void tell(String fault, OutageReport seen) {
