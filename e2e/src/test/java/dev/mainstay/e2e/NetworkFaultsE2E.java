@@ -168,7 +168,13 @@ class NetworkFaultsE2E {
 
     // Then
     awaitReady("only the first address is left");
-    assertThat(holders(second.virtualIp())).isEmpty();
+    var _ =
+        Waiting.untilSeen(
+            "no node has the second address",
+            SHORT,
+            Duration.ofSeconds(1),
+            () -> holders(second.virtualIp()),
+            List::isEmpty);
   }
 
   private void makeInterface(LabNode node) {
