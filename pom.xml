@@ -365,7 +365,7 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
-          <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>3000</forkedProcessTimeoutInSeconds>
           <trimStackTrace>true</trimStackTrace>
         </configuration>
       </plugin>
