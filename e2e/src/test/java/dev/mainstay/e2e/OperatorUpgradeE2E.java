@@ -101,9 +101,9 @@ class OperatorUpgradeE2E {
       assertThat(addresses()).singleElement().asString().contains(FOREVER);
       Waiting.sleep(Duration.ofSeconds(1));
     }
-    assertThat(rules())
-        .allSatisfy(
-            rules -> assertThat(rules).contains("dnat to :9440").doesNotContain("tcp dport set"));
+    // The previous agent keeps the newer rules, and renews its own entry in their set.
+    String entry = mainstay.virtualIp() + " . 6443 timeout";
+    assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
   }
 
   /** An upgrade may be needed just then. */
