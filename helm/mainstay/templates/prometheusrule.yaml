@@ -149,6 +149,14 @@ groups:
       summary: Virtual IP {{ "{{ $labels.address }}" }} does not answer the replica {{ "{{ $labels.instance }}" }}, but others.
       description: A switch that missed the gratuitous ARP, or a firewall between that node and the holder.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipnotansweringsomewhere
+  - alert: MainstayClientPortUnreachable
+    expr: max by (kind, name) (mainstay_condition{type="Available",status="False",reason="ClientPortUnreachable"}) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: A virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not answer on the port that clients use.
+      description: Mainstay's own port answers, but spec.port does not. Usually a firewall on the holder drops it. The condition Available names the address.
+      runbook_url: {{ $docs }}/alerts.md#mainstayclientportunreachable
   - alert: MainstayVirtualIPWithoutHolder
     expr: max by (endpoint, address) (mainstay_endpoint_holders) == 0
     for: 30s
@@ -165,6 +173,15 @@ groups:
       summary: Several nodes have the virtual IP {{ "{{ $labels.address }}" }}.
       description: They cannot hear each other, so connections go to one or the other. Check IP protocol 112 between the nodes of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}, in both directions.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipwithseveralholders
+  # The metric of the alert above counts only nodes that report.
+  - alert: MainstayVirtualIPOnSilentMachine
+    expr: max by (kind, name) (mainstay_condition{type="HolderUnique",status="False",reason="SeveralHolders"}) == 1 unless on (name) label_replace(mainstay_endpoint_holders > 1, "name", "$1", "endpoint", "(.+)")
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: A second machine answers for a virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }}.
+      description: It reports nothing to Mainstay, and clients may reach it instead of the holder. The condition HolderUnique says what is known about it.
+      runbook_url: {{ $docs }}/alerts.md#mainstayvirtualiponsilentmachine
   # A roll-out moves an address twice at most.
   - alert: MainstayVirtualIPMovesOften
     expr: max by (endpoint, address) (increase(mainstay_endpoint_moves_total[15m])) > 3
@@ -190,6 +207,14 @@ groups:
       summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not survive the loss of one more node.
       description: A node is down or cannot take the address over. Take no other node down before it is back; the condition FaultTolerant has the details.
       runbook_url: {{ $docs }}/alerts.md#mainstayendpointnotfaulttolerant
+  - alert: MainstayColdStartUnsafe
+    expr: max by (kind, name) (mainstay_condition{type="ColdStartSafe",status="False"}) == 1
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: The virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} may not return after a power loss of all nodes.
+      description: A kubelet needs the virtual IP to start the pods that serve it. The condition ColdStartSafe names the nodes and the repair.
+      runbook_url: {{ $docs }}/alerts.md#mainstaycoldstartunsafe
   - alert: MainstayAddressNotInCertificate
     expr: max by (kind, name, reason) (mainstay_condition{type="CertificateCoversEndpoint",status="False"}) == 1
     for: 15m
@@ -225,6 +250,15 @@ groups:
       summary: The replica {{ "{{ $labels.instance }}" }} has no session with any API server.
       description: It goes on observing, but cannot write what it sees. If it is one of several, look at the way from its node to port 6443; if all are, at the API servers.
       runbook_url: {{ $docs }}/alerts.md#mainstayapiunreachable
+  # The leader renews the time stamp each minute. A replica may have an old copy, so the newest counts.
+  - alert: MainstayStatusStale
+    expr: time() - max by (kind, name) (mainstay_status_timestamp_seconds) > 180
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: The status of the {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} is older than three minutes.
+      description: Its conditions may be wrong. No replica leads, or the API server refuses the writes. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the present state.
+      runbook_url: {{ $docs }}/alerts.md#mainstaystatusstale
   - alert: MainstayResourceStalled
     expr: max by (kind, name, reason) (mainstay_condition{type="Stalled",status="True"}) == 1
     for: 15m
