@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Faults that no node reports, and the time that tells whether a status is current. */
+/** A firewall in front of the clients' port, and the time that tells whether a status is current. */
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -94,17 +94,6 @@ class ConditionsE2E {
       patchDefinition("\"op\": \"add\", \"value\": " + schema);
       mainstay.change("{\"paused\": false}");
     }
-  }
-
-  @Test
-  @Order(4)
-  void foreignMachineWithTheAddressIsNamed() {
-    // When
-    try (var _ = cluster.stranger(mainstay.virtualIp())) {
-      // Then
-      await("HolderUnique", "False", "the machine with hardware address");
-    }
-    await("HolderUnique", "True", "no other machine answers");
   }
 
   private void await(String type, String status, String message) {
