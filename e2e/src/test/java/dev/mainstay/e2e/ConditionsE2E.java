@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A firewall in front of the clients' port, and the time that tells whether a status is current. */
+/**
+ * A firewall in front of the clients' port, and the time that tells whether a status is current.
+ */
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
