@@ -2,6 +2,7 @@ package dev.mainstay.e2e;
 
 import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -77,11 +78,13 @@ class NetworkFaultsE2E {
 
   @Test
   void firstAddressAndRollOutsDoNotNeedTheSecondNetwork() {
-    podsStartAndRollOutWithoutTheInterface();
-    providerChangesWithStrictArp();
-    pulledCableMovesTheAddressOfKubeVip();
-    interfacesThatAreMadeAgainEndWithOneKubeVip();
-    addressOfDeadNetworkIsRemoved();
+    assertAll(
+        this::podsStartAndRollOutWithoutTheInterface,
+        this::addressesAreKeptForKubeVipWithStrictArp,
+        this::kubeVipTakesBothAddresses,
+        this::pulledCableMovesTheAddressOfKubeVip,
+        this::interfacesThatAreMadeAgainEndWithOneKubeVip,
+        this::addressOfDeadNetworkIsRemoved);
   }
 
   private void podsStartAndRollOutWithoutTheInterface() {
@@ -105,7 +108,7 @@ class NetworkFaultsE2E {
   }
 
   /** A quota keeps kube-vip from starting, as an image would that takes long to pull. */
-  private void providerChangesWithStrictArp() {
+  private void addressesAreKeptForKubeVipWithStrictArp() {
     // Given
     everywhere("sysctl -qw net.ipv4.conf.all.arp_ignore=1");
     kubectl("create", "quota", QUOTA, "--hard=pods=0");
@@ -127,7 +130,13 @@ class NetworkFaultsE2E {
           .as("reach %s, which %s have", address, holders(address))
           .allMatch(node -> reaches(node, address));
     }
+  }
+
+  private void kubeVipTakesBothAddresses() {
+    // When
     allowPods();
+
+    // Then
     awaitReady("kube-vip has both addresses");
     awaitServed(first, cluster.nodes());
     awaitServed(second.virtualIp(), cluster.nodes());

@@ -28,17 +28,26 @@ final class Kept {
             (node, text) -> {
               Set<String> addresses = new TreeSet<>();
               seen.addresses().stream()
-                  .filter(address -> !links.isOffline(node, address))
                   .filter(
                       address ->
                           NodeHead.keeps(text, address)
-                              ? !kubeVipHas(seen, address)
+                              ? !isOver(seen, links, node, address)
                               // The other nodes hand their addresses over to this one by VRRP.
                               : keepaliveds(seen, links, address).equals(List.of(node)))
                   .forEach(addresses::add);
               kept.put(node, addresses);
             });
     return kept;
+  }
+
+  /**
+   * A link that has just returned counts as down while no program runs on it. So the node lets such
+   * an address go only when kube-vip has shown with another one that it starts.
+   */
+  private static boolean isOver(Snapshot seen, Connectivity links, String node, String address) {
+    return links.isOffline(node, address)
+        ? seen.addresses().stream().anyMatch(any -> kubeVipHas(seen, any))
+        : kubeVipHas(seen, address);
   }
 
   /** Nodes that still run keepalived on the network of this address. */

@@ -98,8 +98,11 @@ class NetworkFaultsTest {
     cluster.provider = KUBE_VIP;
 
     // Then
-    assertThat(cluster.run())
-        .anyMatch(step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), address(1)));
+    List<Step> steps = cluster.run();
+    assertThat(steps.subList(0, steps.indexOf(new Step.Apply(kubeVip(0)))))
+        .as("steps before the first kube-vip")
+        .last()
+        .matches(step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), address(1)));
   }
 
   /** Node 1 has both Leases at first. */
