@@ -3,124 +3,14 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the agent's nftables rule in a real kernel. There is a node with an API server on port 6443
- * and a load balancer on 9440, and a client on the same network. Both servers answer with their own
- * name.
- */
+/** The agent's nftables rules in a real kernel. {@code vrrp/redirect.sh} has the machines. */
 class RedirectedPortTest {
-  private static final String SERVERS =
-      """
-      defaults
-          mode http
-          timeout client 5s
-      frontend api
-          bind *:6443
-          http-request return status 200 content-type text/plain string "api"
-      """;
-
-  private static final String BALANCER =
-      """
-      defaults
-          mode http
-          timeout client 30s
-      frontend balancer
-          bind *:9440
-          http-request return status 200 content-type text/plain file /tmp/large if { path /large }
-          http-request return status 200 content-type text/plain string "balancer"
-      """;
-
-  /** Lets only the API's port in and out, as ufw or a rule set by hand does. */
-  private static final String FIREWALL =
-      """
-      ip netns exec node nft -f - <<'TEXT'
-      table inet firewall {
-        chain in {
-          type filter hook input priority 10; policy drop
-          ct state invalid drop
-          ip daddr 127.0.0.1 accept
-          tcp dport 6443 accept
-          ct state established,related accept
-        }
-        chain out {
-          type filter hook output priority 10; policy drop
-          ct state invalid drop
-          ip daddr 127.0.0.1 accept
-          tcp dport 6443 accept
-          tcp sport 6443 ct state established accept
-        }
-      }
-      TEXT
-      """;
-
-  /** Health port of the load balancer. */
-  private static final String HEALTH =
-      """
-      defaults
-          mode http
-          timeout client 5s
-      frontend health
-          bind 127.0.0.1:9441
-          http-request return status 200 content-type text/plain string '{"backendsUp":1}'
-      """;
-
-  private static final String NODE =
-      """
-      exec 2>/dev/null
-      ip netns add node && ip netns add client && ip netns add pod
-      ip -n node link add eth0 type veth peer name eth0 netns client
-      ip -n node link add pod0 type veth peer name eth0 netns pod
-      for name in node client pod; do ip -n $name link set lo up; ip -n $name link set eth0 up; done
-      ip -n node addr add 192.0.2.11/24 dev eth0
-      ip -n node addr add 192.0.2.100/32 dev eth0
-      ip -n client addr add 192.0.2.50/24 dev eth0
-      # As some pod networks have it: the interface on the node has no IPv4 address.
-      ip -n node link set pod0 up
-      ip -n node route add 10.244.0.5/32 dev pod0
-      ip -n pod addr add 10.244.0.5/32 dev eth0
-      ip -n pod route add 192.0.2.0/24 dev eth0
-      ip netns exec node haproxy -db -f /check/servers.cfg &
-      seq 3000 >/tmp/large
-      ip netns exec node haproxy -db -f /check/balancer.cfg &
-      balancer=$!
-
-      mkdir -p /run/mainstay /etc/mainstay/vip
-      cat >/run/mainstay/keepalived.conf <<'TEXT'
-      # mainstay endpoint=main node=cp-1 generation=1
-      # mainstay redirect port=6443
-      # mainstay instance address=192.0.2.100/32 interface=eth0
-      TEXT
-      healthy() {
-        ip netns exec node haproxy -db -f /check/health.cfg &
-        health=$!
-        sleep 2
-      }
-      agent() {
-        JDK_JAVA_OPTIONS=@/app/agent.options \\
-          ip netns exec node /opt/java/bin/java dev.mainstay.operator.agent.runtime.AgentMain &
-        agent=$!
-        for _ in $(seq 300); do
-          ! ip netns exec node bash -c ': </dev/tcp/127.0.0.1/9444' || break
-          sleep 0.1
-        done
-        sleep 3
-      }
-      # ask NAMESPACE ADDRESS [PORT [PATH [COMMAND]]]: who answers there. COMMAND runs while the
-      # connection is open.
-      ask() {
-        echo "$1 $2 $(timeout 30 ip netns exec "$1" bash -c \\
-          "timeout 3 bash -c ': </dev/tcp/$2/${3:-6443}' && exec 3<>/dev/tcp/$2/${3:-6443} && ${5:-true} &&
-           printf 'GET ${4:-/} HTTP/1.0\\r\\n\\r\\n' >&3 && timeout 3 tail -n 1 <&3")"
-      }
-      """;
-
   @TempDir private Path directory;
 
   @BeforeEach
@@ -155,8 +45,8 @@ class RedirectedPortTest {
   void firewallSeesOnlyThePortOfTheClients() throws IOException {
     assertThat(
             run(
-                FIREWALL
-                    + """
+                """
+                    firewall
                     healthy
                     agent
                     ask client 192.0.2.100
@@ -322,13 +212,6 @@ class RedirectedPortTest {
   }
 
   private List<String> run(String script) throws IOException {
-    Files.writeString(directory.resolve("servers.cfg"), SERVERS);
-    Files.writeString(directory.resolve("balancer.cfg"), BALANCER);
-    Files.writeString(directory.resolve("health.cfg"), HEALTH);
-    return DataPlaneImage.check(
-            directory, NODE + script, "--cap-add=SYS_ADMIN", "--security-opt=apparmor=unconfined")
-        .output()
-        .lines()
-        .toList();
+    return DataPlaneImage.nodes(directory, "one-node", ". /check/redirect.sh\n" + script);
   }
 }
