@@ -35,7 +35,7 @@ class ConditionsE2E {
   @Order(1)
   void idleStatusIsRenewedAndItsProbesLeaveNoErrorsInTheLog() {
     // Given
-    await("Available", "True", "from another node.");
+    await("Available", "True", "from another control-plane node.");
     await("HolderUnique", "True", "no other machine answers");
     String before = time();
 
@@ -74,7 +74,7 @@ class ConditionsE2E {
     } finally {
       nft("delete table ip blocked");
     }
-    await("Available", "True", "from another node");
+    await("Available", "True", "from another control-plane node");
   }
 
   @Test

@@ -94,7 +94,8 @@ class RollOutE2E {
             "True",
             m ->
                 m.contains("pod lb-a of node")
-                    && m.contains("its twin and the other nodes are left as they are"));
+                    && m.contains(
+                        "the node's other HAProxy and the other nodes are left as they are"));
         Set<String> left = readyPods(scene);
         assertThat(before).containsAll(left);
         assertThat(left).hasSize(before.size() - 1);

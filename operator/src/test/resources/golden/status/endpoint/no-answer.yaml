@@ -73,7 +73,7 @@ conditions:
 - type: "ConfigurationApplied"
   status: "True"
   reason: "RolledOut"
-  message: "Every node runs it."
+  message: "Every node has the newest configuration."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "FaultTolerant"

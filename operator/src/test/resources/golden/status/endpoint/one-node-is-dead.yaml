@@ -47,7 +47,7 @@ conditions:
   status: "True"
   reason: "Answering"
   message: "Every virtual IP answers. An API server answers on 192.0.2.100:6443 from\
-    \ another node."
+    \ another control-plane node."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "BackendsHealthy"
@@ -86,8 +86,8 @@ conditions:
   status: "False"
   reason: "NoNodeToSpare"
   message: "2 of 3 nodes can hold the address and 3 of 3 API servers answer; only\
-    \ 2 of 3 nodes report, and none of them may fail now: stacked etcd would lose\
-    \ its quorum."
+    \ 2 of 3 nodes report, and none of them may fail now. If the others are down,\
+    \ stacked etcd would lose its quorum."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "HolderUnique"

@@ -49,7 +49,7 @@ conditions:
   status: "True"
   reason: "Answering"
   message: "Every virtual IP answers. An API server answers on 192.0.2.100:6443 from\
-    \ another node."
+    \ another control-plane node."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "BackendsHealthy"

@@ -61,7 +61,7 @@ public final class AddressConflicts {
       if (use == null) {
         return new Hold(
             EndpointReason.CHECKING_ADDRESS,
-            "ControlPlaneEndpoint %s: whether somebody has %s already is being asked."
+            "ControlPlaneEndpoint %s: checking whether somebody has %s already."
                 .formatted(seen.name(), field(seen, address)));
       }
       if (!seen.former().of(address).isEmpty()) {

@@ -117,7 +117,7 @@ public record Numbers(
     return has.instances().isEmpty() && tried.isEmpty()
         ? new Hold(
             EndpointReason.CHECKING_ADDRESS,
-            "ControlPlaneEndpoint %s: which ports are free on the nodes is being asked."
+            "ControlPlaneEndpoint %s: checking which ports are free on the nodes."
                 .formatted(endpoint))
         : new Allow();
   }

@@ -56,7 +56,7 @@ final class AppliedConfiguration {
         Truth.TRUE,
         EndpointReason.ROLLED_OUT,
         silent.isEmpty()
-            ? "Every node runs it."
+            ? "Every node has the newest configuration."
             : "Every node that reports runs it; %s does not report."
                 .formatted(String.join(", ", silent)));
   }

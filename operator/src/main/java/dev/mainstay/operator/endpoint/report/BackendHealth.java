@@ -28,6 +28,9 @@ final class BackendHealth {
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
+    if (loadBalancers(reports.values()).noneMatch(LoadBalancer::healthy)) {
+      return Line.unknown("No HAProxy answers, so the API servers are not checked.");
+    }
     int up = seen.backendsUp();
     String path = plan.spec().healthCheck().path();
     if (up == seen.backends()) {

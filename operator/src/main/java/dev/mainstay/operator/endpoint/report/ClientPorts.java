@@ -79,7 +79,7 @@ final class ClientPorts {
             any.port(),
             any.local()
                 ? "from a node that has the address; no other has tried"
-                : "from another node",
+                : "from another control-plane node",
             failing.isEmpty() ? "" : ", but not from " + String.join(", ", failing));
   }
 

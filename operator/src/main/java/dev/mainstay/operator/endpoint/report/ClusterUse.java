@@ -49,7 +49,7 @@ public final class ClusterUse {
         : new Line(
             Truth.FALSE,
             EndpointReason.OTHER_SERVER_NAMED,
-            ("ConfigMap %s names another server than a virtual IP with port %d. What is made from"
+            ("The server in ConfigMap %s is not a virtual IP with port %d. What is made from"
                     + " it does not survive the loss of that server: docs/existing-cluster.md has the"
                     + " commands.")
                 .formatted(String.join(", ", others), port));

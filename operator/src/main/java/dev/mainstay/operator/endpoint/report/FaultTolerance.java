@@ -106,7 +106,7 @@ public final class FaultTolerance implements AddressSurvival {
     return new Line(
         Truth.TRUE,
         EndpointReason.ANOTHER_NODE_MAY_FAIL,
-        "No report from %s just now. If that lasts some seconds, no other node may fail."
+        "No report from %s just now. An agent may only restart, so this turns False after seven seconds."
             .formatted(String.join(", ", silent(seen))));
   }
 
@@ -137,6 +137,10 @@ public final class FaultTolerance implements AddressSurvival {
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. Add a third node.");
     }
+    if (reports.values().stream().noneMatch(NodeReport::mayHold)) {
+      return new Line(
+          Truth.FALSE, EndpointReason.NO_NODE_TO_SPARE, "No node can hold the address now.");
+    }
     int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
     long able = reports.values().stream().filter(NodeReport::mayHold).count();
     String counts =
@@ -163,9 +167,9 @@ public final class FaultTolerance implements AddressSurvival {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; only %d of %d nodes report, and none of them may fail now: stacked etcd would lose its"
+          "%s; only %d of %d nodes report, and none of them may fail now. If the others are down,"
                   .formatted(counts, reports.size(), seen.nodes().size())
-              + " quorum.");
+              + " stacked etcd would lose its quorum.");
     }
     String even =
         seen.nodes().size() % 2 == 0

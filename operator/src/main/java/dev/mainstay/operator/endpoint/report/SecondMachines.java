@@ -68,8 +68,9 @@ final class SecondMachines {
     String second =
         node.map(
                 n ->
-                    ("node %s (%s) answers for it, too. Look at the kubelet and the vip pod there. If"
-                            + " the address stays, remove it there: ip address flush to %s")
+                    ("node %1$s (%2$s) answers for it, too. Look at the kubelet and the vip pod of"
+                            + " %1$s. If its address has not expired after 15 s, remove it there: ip"
+                            + " address flush to %3$s")
                         .formatted(n.node(), mac, address))
             .orElse(
                 ("the machine with hardware address %s answers for it, too. Take the address away"

@@ -134,7 +134,7 @@ final class Peers {
               EndpointReason.WAITING_FOR_AGENTS,
               "Node %s does not report. Look whether the machine runs, at its vip pod, and at the"
                       .formatted(node)
-                  + " network to its status port."));
+                  + " network to its status port (docs/ports.md)."));
     }
     return s.runs(node, written)
         ? Optional.empty()

@@ -28,7 +28,7 @@ final class PodOutage {
     String state =
         "pod %s of node %s %s%s".formatted(component.text(), node, state(pod), because(pod))
             + "; "
-            + (component.balances() ? "its twin and " : "")
+            + (component.balances() ? "the node's other HAProxy and " : "")
             + "the other nodes are left as they are."
             + remedy(pod);
     Node seen = s.nodes().get(node);

@@ -123,7 +123,7 @@ public final class Removal {
     if (!unheard.isEmpty() && s.age().compareTo(HEARING_LIMIT) < 0) {
       return Optional.of(
           new Wait(
-              "Removing: whether %s has an address is being asked."
+              "Removing: checking whether %s has an address."
                   .formatted(String.join(", ", unheard))));
     }
     Set<String> backups = new TreeSet<>(s.written());

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.report.EventTexts.Item;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +33,23 @@ class ClaimsTest {
     assertThat(truths(status))
         .containsEntry("Available", "False ClientPortUnreachable")
         .containsEntry("Ready", "False ClientPortUnreachable");
+  }
+
+  /** As while a mistake in the spec keeps the data plane from starting. */
+  @Test
+  void agentsWithoutLoadBalancersKnowNothingOfTheApiServers() {
+    // Given
+    var agents = new SnapshotBuilder(Specs.with(""));
+    for (String node : List.of("cp-1", "cp-2", "cp-3")) {
+      agents
+          .node(node, "192.0.2.1", false)
+          .report(node, new NodeReport(node, null, null, null, null, null, false, null));
+    }
+    var seen = agents.build();
+
+    // Then
+    assertThat(BackendHealth.of(seen, seen.plan()).truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(FaultTolerance.of(seen, false).message()).doesNotContain("API server", "cp-1");
   }
 
   /** A node dies. The API servers fail for a moment, and recover while its last report is fresh. */

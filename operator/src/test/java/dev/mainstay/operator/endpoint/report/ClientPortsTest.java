@@ -23,7 +23,7 @@ class ClientPortsTest {
       textBlock =
           """
           cp-1    | cp-2         | cp-3    | was   | Available | message has
-          OPEN    | OPEN         | OPEN    | false | TRUE      | 192.0.2.100:6443 from another node.
+          OPEN    | OPEN         | OPEN    | false | TRUE      | 192.0.2.100:6443 from another control-plane node.
           OPEN    | DROPPED      | DROPPED | true  | FALSE     | from cp-2, cp-3 to port 6443 of virtual IP 192.0.2.100 get no answer. Most likely a firewall
           OPEN    | REFUSED      | PENDING | true  | FALSE     | from cp-2 to port 6443 of virtual IP 192.0.2.100 are refused
           OPEN    | NO_HANDSHAKE |         | true  | FALSE     | reach no API server

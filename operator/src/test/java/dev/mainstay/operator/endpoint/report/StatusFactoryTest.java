@@ -115,7 +115,7 @@ class StatusFactoryTest {
     assertThat(condition(status, "FaultTolerant").message())
         .isEqualTo(
             "2 of 3 nodes can hold the address and 2 of 3 API servers answer; only 2 of 3 nodes"
-                + " report, and none of them may fail now: stacked etcd would lose its quorum.");
+                + " report, and none of them may fail now. If the others are down, stacked etcd would lose its quorum.");
   }
 
   @ParameterizedTest

@@ -201,7 +201,12 @@ class RolloutTest {
             Wait.class,
             w ->
                 assertThat(w.message())
-                    .contains("lb-a", "node b", "ended with code 1", "twin", "left as they are"));
+                    .contains(
+                        "lb-a",
+                        "node b",
+                        "ended with code 1",
+                        "other HAProxy",
+                        "left as they are"));
 
     // When the pod is out for too long
     cluster.overdue.put("b", Set.of(Component.LB_A));
