@@ -62,7 +62,8 @@ class OrdinaryHostE2E {
       leadFromAnotherNode(scene);
       scene.cluster().faults().killProcess(holder, "^kubelet", "STOP");
       try {
-        // When
+        // When: frozen first, or keepalived's child would hand over at the death of its parent
+        scene.cluster().faults().killProcess(holder, MAINSTAY, "STOP");
         Instant killed = scene.cluster().faults().killProcess(holder, MAINSTAY, "KILL");
 
         // Then
