@@ -38,6 +38,7 @@ class NoAnonymousAccessE2E {
 
   @BeforeAll
   void installTheChart() {
+    SharedCluster.remove();
     cluster = Mainstay.threeNodes(CLUSTER).start();
     AnonymousAccess.allow(cluster, cluster.nodes(), false);
     mainstay = Mainstay.install(cluster);
