@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 public record AddressTimeline(List<Change> changes, Instant end) {
   /**
    * A line of {@code ip -ts -o monitor address}. Addresses on lo are ignored, because a node with
-   * the address on lo does not hold it.
+   * the address on lo does not hold it. So is the /31 that lets it answer ARP for such an address.
    */
   private static final Pattern LINE =
-      Pattern.compile("^\\[([0-9T:.-]+)\\] (Deleted )?\\d+: (?!lo )\\S+ +inet ([0-9.]+)/.*");
+      Pattern.compile("^\\[([0-9T:.-]+)\\] (Deleted )?\\d+: (?!lo )\\S+ +inet ([0-9.]+)/(?!31 ).*");
 
   /** A node got the address or lost it. */
   public record Change(Instant at, String node, boolean present) {}
