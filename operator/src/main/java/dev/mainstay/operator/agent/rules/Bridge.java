@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.rules;
 import dev.mainstay.operator.agent.rules.Action.Add;
 import dev.mainstay.operator.agent.rules.Action.Remove;
 import dev.mainstay.operator.agent.rules.Action.Return;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -52,17 +53,16 @@ public record Bridge(int slot) {
             .flatMap(lo -> lo.addresses().stream())
             .map(cidr -> Vip.withoutLength(cidr) + COPY)
             .toList();
-    return links.stream()
-        .map(
-            link ->
-                link.loopback()
-                    ? link
-                    : new Link(
-                        link.name(),
-                        link.up(),
-                        false,
-                        link.mac(),
-                        link.addresses().stream().filter(a -> !copies.contains(a)).toList()))
-        .toList();
+    return links.stream().map(link -> link.loopback() ? link : without(copies, link)).toList();
+  }
+
+  /**
+   * Removes each copy once. If the interface has an address twice, the JDK gives both the prefix
+   * length of the first, and the second one is kube-vip's.
+   */
+  private static Link without(List<String> copies, Link link) {
+    List<String> addresses = new ArrayList<>(link.addresses());
+    copies.forEach(addresses::remove);
+    return new Link(link.name(), link.up(), false, link.mac(), addresses);
   }
 }

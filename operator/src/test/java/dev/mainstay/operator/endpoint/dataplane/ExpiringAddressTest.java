@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifetime of a virtual IP, with the real kernel, keepalived and agent. */
 class ExpiringAddressTest {
@@ -95,9 +97,10 @@ class ExpiringAddressTest {
         .containsExactly("stays");
   }
 
-  /** kube-proxy's strictARP. */
-  @Test
-  void bridgeToKubeVipAnswersWithStrictArpAndWithoutAgent() throws IOException {
+  /** kube-proxy's strictARP. kube-vip may get the address on this node or on another. */
+  @ParameterizedTest
+  @ValueSource(strings = {"cp-1", "cp-2"})
+  void bridgeToKubeVipAnswersWithStrictArpAndWithoutAgent(String next) throws IOException {
     assertThat(
             run(
                 """
@@ -115,10 +118,12 @@ class ExpiringAddressTest {
                 lifetime cp-1
                 ip neigh flush all
                 timeout 3 bash -c ': </dev/tcp/192.0.2.100/6443' && echo answers
-                ip -n cp-2 addr add 192.0.2.100/32 dev eth0
+                ip -n NEXT addr add 192.0.2.100/32 dev eth0
                 agent cp-1
-                await 'lifetime cp-1' none
-                """))
+                await 'ip -n cp-1 -o addr show dev lo to 192.0.2.100' ''
+                ! where | grep /31
+                """
+                    .replace("NEXT", next)))
         .containsExactly("forever", "answers");
   }
 
