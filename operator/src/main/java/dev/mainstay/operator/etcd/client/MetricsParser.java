@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,6 +30,8 @@ final class MetricsParser {
   /** Sixteen other members with sixteen buckets each, and those of the disk, make about 300. */
   private static final int MAX_BUCKETS = 1000;
 
+  private static final int MAX_PEERS = 32;
+
   private static final String NUMBER = "[0-9]{1,17}(?:\\.[0-9]{1,17})?(?:e[+-][0-9]{1,2})?";
   private static final Pattern BUCKET =
       Pattern.compile(
@@ -35,6 +39,11 @@ final class MetricsParser {
               .formatted(NUMBER));
   private static final Pattern ID =
       Pattern.compile("etcd_server_id\\{server_id=\"([0-9a-f]{1,16})\"\\} 1");
+  private static final Pattern QUOTA =
+      Pattern.compile("etcd_server_quota_backend_bytes (%s)".formatted(NUMBER));
+  private static final Pattern ACTIVE_PEER =
+      Pattern.compile(
+          "etcd_network_active_peers\\{Local=\"[0-9a-f]{1,16}\",Remote=\"([0-9a-f]{1,16})\"\\} 1");
   private static final Map<String, Kind> KINDS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::metric, Function.identity()));
 
@@ -42,6 +51,8 @@ final class MetricsParser {
   private int length;
   private int buckets;
   private long memberId;
+  private long quota;
+  private final Set<Long> activePeers = new HashSet<>();
   private final Map<Latency, SortedMap<Double, Long>> found = new HashMap<>();
 
   /** Takes the next bytes. They may end anywhere. */
@@ -74,13 +85,23 @@ final class MetricsParser {
     if (memberId == 0 || !complete.containsKey(new Latency(Kind.WAL_FSYNC, 0))) {
       throw new IOException("the metrics are not those of an etcd member");
     }
-    return new MemberMetrics(memberId, complete);
+    return new MemberMetrics(memberId, complete, quota, activePeers);
   }
 
   private void line(String text) {
     Matcher id = ID.matcher(text);
     if (id.matches()) {
       memberId = Long.parseUnsignedLong(id.group(1), 16);
+      return;
+    }
+    Matcher limit = QUOTA.matcher(text);
+    if (limit.matches()) {
+      quota = (long) Double.parseDouble(limit.group(1));
+      return;
+    }
+    Matcher peer = ACTIVE_PEER.matcher(text);
+    if (peer.matches() && activePeers.size() < MAX_PEERS) {
+      activePeers.add(Long.parseUnsignedLong(peer.group(1), 16));
       return;
     }
     Matcher bucket = BUCKET.matcher(text);

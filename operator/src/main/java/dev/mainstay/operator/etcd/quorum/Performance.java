@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -66,6 +67,11 @@ public record Performance(Map<Long, Measured> members) {
     }
     members.values().removeIf(m -> MemberTrack.heldFor(m.at(), now, Rules.MEASUREMENT_STALE));
     return new Performance(members);
+  }
+
+  /** The last page of a member, with its quota and its peers. It is at most two minutes old. */
+  public Optional<MemberMetrics> page(long member) {
+    return Optional.ofNullable(members.get(member)).map(Measured::last);
   }
 
   public boolean measured(long member) {

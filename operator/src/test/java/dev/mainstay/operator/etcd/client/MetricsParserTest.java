@@ -54,6 +54,24 @@ class MetricsParserTest {
         .containsEntry(INFINITE, 3_745_994L);
   }
 
+  @Test
+  void keepsQuotaAndActivePeers() throws IOException {
+    // When
+    MemberMetrics metrics =
+        parse(
+            """
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 3
+            etcd_network_active_peers{Local="1",Remote="ceb61f37051a244c"} 1
+            etcd_network_active_peers{Local="1",Remote="3"} 0
+            etcd_server_id{server_id="1"} 1
+            etcd_server_quota_backend_bytes 2.147483648e+09
+            """);
+
+    // Then
+    assertThat(metrics.quota()).isEqualTo(2L << 30);
+    assertThat(metrics.activePeers()).containsExactly(0xceb61f37051a244cL);
+  }
+
   @RepeatedTest(20)
   void resultDoesNotDependOnSizeOfPieces(RepetitionInfo round) throws IOException {
     // Given
