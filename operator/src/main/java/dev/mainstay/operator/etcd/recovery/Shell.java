@@ -10,20 +10,20 @@ import java.util.regex.Pattern;
 /** Parts of command lines for people. Names and URLs come from etcd, so they are quoted. */
 public final class Shell {
   /** The paths of kubeadm's certificates. They are the same on the node and in etcd's pod. */
-  static final String KUBEADM_TLS =
+  public static final String KUBEADM_TLS =
       " --cacert=/etc/kubernetes/pki/etcd/ca.crt"
           + " --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt"
           + " --key=/etc/kubernetes/pki/etcd/healthcheck-client.key";
 
   /** The keys of the Secret as files in the current folder. */
-  private static final String SECRET_TLS = " --cacert=ca.crt --cert=tls.crt --key=tls.key";
+  public static final String SECRET_TLS = " --cacert=ca.crt --cert=tls.crt --key=tls.key";
 
   private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9@%_+=:,./-]+");
 
   private Shell() {}
 
   /** Quotes any text as one word for a POSIX shell. */
-  static String word(String text) {
+  public static String word(String text) {
     return HARMLESS.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
@@ -50,7 +50,7 @@ public final class Shell {
     return " --endpoints=https://127.0.0.1:" + targets.clientPort();
   }
 
-  static Optional<String> clientUrl(Member member) {
+  public static Optional<String> clientUrl(Member member) {
     return member.clientUrls().stream()
         .filter(url -> url.startsWith("https://"))
         .filter(url -> Hosts.host(url).filter(host -> !Hosts.isLoopback(host)).isPresent())
