@@ -9,13 +9,18 @@ import dev.mainstay.operator.etcd.observe.ProbeTimes;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One etcd cluster to watch, with the settings of its resource. It is also kept on disk for a
@@ -39,27 +44,20 @@ public record EtcdWatch(
     cordoned = List.copyOf(cordoned);
   }
 
-  /**
-   * What to watch for a resource. {@code nodes}: all nodes of the cluster. They matter only for a
-   * stacked etcd.
-   */
+  /** What to watch for a resource. {@code nodes}: all nodes of the cluster. */
   public static EtcdWatch of(EtcdTopology topology, List<Node> nodes) {
     EtcdTopologySpec spec = topology.getSpec();
     External external =
         spec.topology() == EtcdTopologySpec.Topology.External ? spec.external() : null;
-    List<Node> selected =
-        external != null
-            ? List.of()
-            : nodes.stream()
-                .filter(n -> n.matches(spec.stacked().nodeLabels()))
-                .sorted(Comparator.comparing(Node::name))
-                .toList();
+    List<Node> sorted = nodes.stream().sorted(Comparator.comparing(Node::name)).toList();
+    Predicate<Node> selector = selector(spec);
+    List<Node> selected = sorted.stream().filter(selector).toList();
     Integer members = spec.expectations().members();
     var targets =
         new EtcdTargets(
             topology.getMetadata().getName(),
             spec.stacked().clientPort(),
-            selected.stream().flatMap(n -> fact(n).stream()).toList(),
+            facts(selected.stream()),
             true,
             spec.expectations().minFaultTolerance(),
             external == null
@@ -68,7 +66,9 @@ public record EtcdWatch(
             external == null ? Map.of() : zones(external.endpoints()),
             members == null ? 0 : members,
             spec.expectations().requireZoneTolerance(),
-            spec.expectations().allowEven());
+            spec.expectations().allowEven(),
+            facts(sorted.stream().filter(selector.negate())),
+            Layout.KUBEADM);
     return new EtcdWatch(
         targets,
         external == null ? "" : external.secretRef().name(),
@@ -76,6 +76,20 @@ public record EtcdWatch(
         spec.actions().mode() == ActionMode.Recommend,
         spec.paused(),
         selected.stream().filter(Node::cordoned).map(Node::name).toList());
+  }
+
+  /**
+   * Like {@link #of}, for the file on disk. It leaves out the workers that the resource does not
+   * name, because there may be thousands, and they change often.
+   */
+  public static EtcdWatch withoutWorkers(EtcdTopology topology, List<Node> nodes) {
+    External external = topology.getSpec().external();
+    Set<String> hosts = external == null ? Set.of() : zones(external.endpoints()).keySet();
+    Predicate<Node> kept =
+        selector(topology.getSpec())
+            .or(node -> node.matches(Map.of()))
+            .or(node -> !Collections.disjoint(hosts, node.addresses()));
+    return of(topology, nodes.stream().filter(kept).toList());
   }
 
   public String topology() {
@@ -103,8 +117,24 @@ public record EtcdWatch(
     return asked.isEmpty() == endpoints.isEmpty() && endpoints.containsAll(asked);
   }
 
+  private static Predicate<Node> selector(EtcdTopologySpec spec) {
+    if (spec.topology() == EtcdTopologySpec.Topology.External && spec.external() != null) {
+      return node -> false;
+    }
+    return node -> node.matches(spec.stacked().nodeLabels());
+  }
+
+  private static List<NodeFact> facts(Stream<Node> nodes) {
+    return nodes.flatMap(node -> fact(node).stream()).toList();
+  }
+
   private static Optional<NodeFact> fact(Node node) {
-    return node.internalIp().map(a -> new NodeFact(node.name(), a, node.ready(), node.zone()));
+    return node.internalIp()
+        .or(() -> node.addresses().stream().filter(a -> a.contains(":")).findFirst())
+        .map(
+            a ->
+                new NodeFact(
+                    node.name(), a, node.ready(), node.zone(), node.addresses(), node.cordoned()));
   }
 
   private static Map<String, String> zones(List<EtcdTopologySpec.Endpoint> endpoints) {

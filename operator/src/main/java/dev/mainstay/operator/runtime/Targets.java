@@ -46,6 +46,9 @@ final class Targets {
   private final ObjectMapper json;
   private volatile Saved now = new Saved(List.of(), List.of(), StatusToken.NONE, Map.of());
 
+  /** What the file contains: {@link #now} without the workers. */
+  private Saved onDisk = now;
+
   Targets(Path stateDir, ObjectMapper json) {
     this.file = stateDir.resolve("targets.json");
     this.json = json;
@@ -85,9 +88,10 @@ final class Targets {
   }
 
   /** Reads the file of an earlier process. Returns false if it is missing or damaged. */
-  boolean load() {
+  synchronized boolean load() {
     try {
       now = json.readValue(file.toFile(), Saved.class);
+      onDisk = now;
       return true;
     } catch (IOException e) {
       LOG.atDebug().addKeyValue("error", e.getMessage()).log("no kept topology");
@@ -101,26 +105,30 @@ final class Targets {
    */
   synchronized void update(Inventory inventory) {
     List<Node> nodes = inventory.nodes().all();
+    List<EtcdTopology> topologies =
+        inventory.topologies().stream()
+            .sorted(
+                Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
+                    .thenComparing(t -> t.getMetadata().getName()))
+            .toList();
     Saved next =
         new Saved(
             inventory.endpoints().stream()
                 .sorted(Comparator.comparing(e -> e.getMetadata().getName()))
                 .flatMap(e -> endpoint(e).stream())
                 .toList(),
-            inventory.topologies().stream()
-                .sorted(
-                    Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
-                        .thenComparing(t -> t.getMetadata().getName()))
-                .map(t -> EtcdWatch.of(t, nodes))
-                .toList(),
+            topologies.stream().map(t -> EtcdWatch.of(t, nodes)).toList(),
             // If the Secret was deleted, the leader creates a new one within a minute. Until then
             // the nodes accept the old token.
             inventory.token().orElse(now.token()),
             inventory.endpoints().stream()
                 .collect(Collectors.toMap(e -> e.getMetadata().getName(), Targets::history)));
-    if (!next.equals(now)) {
-      now = next;
-      save(next);
+    now = next;
+    List<EtcdWatch> few = topologies.stream().map(t -> EtcdWatch.withoutWorkers(t, nodes)).toList();
+    var kept = new Saved(next.endpoints(), few, next.token(), next.histories());
+    if (!kept.equals(onDisk)) {
+      onDisk = kept;
+      save(kept);
     }
   }
 

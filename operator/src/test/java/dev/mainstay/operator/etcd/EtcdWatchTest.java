@@ -23,7 +23,9 @@ class EtcdWatchTest {
     // Then
     assertThat(watch.targets().nodes())
         .containsExactly(
-            new NodeFact("cp-1", "192.0.2.1", true), new NodeFact("cp-2", "192.0.2.2", true));
+            new NodeFact("cp-1", "192.0.2.1", true),
+            new NodeFact("cp-2", "192.0.2.2", true, "", List.of("192.0.2.2"), true));
+    assertThat(watch.targets().otherNodes()).extracting(NodeFact::name).containsExactly("w-1");
     assertThat(watch.targets().endpoints()).isEmpty();
     assertThat(watch.secret()).isEmpty();
     assertThat(watch.cordoned()).containsExactly("cp-2");

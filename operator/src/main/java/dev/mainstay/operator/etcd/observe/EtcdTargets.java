@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.observe;
 
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Rules;
+import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +17,14 @@ import java.util.Map;
  * @param nodes the nodes that the resource selects
  * @param apiReachable false while our own API calls that need etcd fail, such as renewing a lease;
  *     this is the second witness for a lost quorum. Reads from a cache do not count.
- * @param minFaultTolerance 0 to 3, from {@code spec.expectations} like the last three parameters
+ * @param minFaultTolerance 0 to 3, from {@code spec.expectations} like {@code expectedMembers} and
+ *     the two flags after it
  * @param endpoints URLs of an external etcd with https, host and port; empty for a stacked one
  * @param zones zones of those endpoints, by host without brackets; an empty text if one has none
  * @param expectedMembers how many voters there should be; 0 if the resource does not say
+ * @param otherNodes the nodes that the resource does not select, which are all nodes with an
+ *     external etcd; there may be thousands
+ * @param layout which certificates the sidecar found; OTHER with an external etcd
  */
 public record EtcdTargets(
     String topology,
@@ -31,11 +36,43 @@ public record EtcdTargets(
     Map<String, String> zones,
     int expectedMembers,
     boolean requireZoneTolerance,
-    boolean allowEven) {
+    boolean allowEven,
+    List<NodeFact> otherNodes,
+    Layout layout) {
   public EtcdTargets {
     nodes = List.copyOf(nodes);
     endpoints = List.copyOf(endpoints);
-    zones = zones == null ? Map.of() : Map.copyOf(zones); // missing in the file of an older version
+    // These three are missing in the file of an older version.
+    zones = zones == null ? Map.of() : Map.copyOf(zones);
+    otherNodes = otherNodes == null ? List.of() : List.copyOf(otherNodes);
+    layout = layout == null ? Layout.OTHER : layout;
+  }
+
+  /** Targets in a kubeadm cluster without other nodes. */
+  public EtcdTargets(
+      String topology,
+      int clientPort,
+      List<NodeFact> nodes,
+      boolean apiReachable,
+      int minFaultTolerance,
+      List<URI> endpoints,
+      Map<String, String> zones,
+      int expectedMembers,
+      boolean requireZoneTolerance,
+      boolean allowEven) {
+    this(
+        topology,
+        clientPort,
+        nodes,
+        apiReachable,
+        minFaultTolerance,
+        endpoints,
+        zones,
+        expectedMembers,
+        requireZoneTolerance,
+        allowEven,
+        List.of(),
+        endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER);
   }
 
   Rules rules(Duration hold) {
@@ -44,6 +81,11 @@ public record EtcdTargets(
 
   /** A copy that says whether an API server can be reached now. */
   public EtcdTargets seenWith(boolean reachable) {
+    return seenWith(reachable, layout);
+  }
+
+  /** A copy that also says which certificates are on this node now. */
+  public EtcdTargets seenWith(boolean reachable, Layout found) {
     return new EtcdTargets(
         topology,
         clientPort,
@@ -54,6 +96,8 @@ public record EtcdTargets(
         zones,
         expectedMembers,
         requireZoneTolerance,
-        allowEven);
+        allowEven,
+        otherNodes,
+        endpoints.isEmpty() ? found : Layout.OTHER);
   }
 }

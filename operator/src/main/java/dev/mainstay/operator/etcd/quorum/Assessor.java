@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,16 +105,13 @@ final class Assessor {
   }
 
   /**
-   * The zone of the node that runs the member. If no node is known, the zone of the endpoint where
+   * The zone of the selected node that runs the member. Without one, the zone of the endpoint where
    * the member answers or last answered.
    */
   private String zone(Finding finding, @Nullable Answer answer, Place earlier) {
-    if (finding.node() != null) {
-      return round.nodes().stream()
-          .filter(n -> n.name().equals(finding.node()))
-          .map(NodeFact::zone)
-          .findFirst()
-          .orElse("");
+    Optional<NodeFact> node = selected(finding.node());
+    if (node.isPresent()) {
+      return node.get().zone();
     }
     String zone = answer == null ? null : round.zones().get(answer.host());
     if (zone != null) {
@@ -169,7 +169,7 @@ final class Assessor {
             ? "no address to ask: its node is unknown"
             : "no answer from " + answer.host() + ": " + answer.detail();
     Vote vote =
-        member.learner() ? Vote.NONE : witnessedDown(member, answer) ? Vote.OUT : Vote.UNKNOWN;
+        member.learner() ? Vote.NONE : witnessedDown(node, answer) ? Vote.OUT : Vote.UNKNOWN;
     Role role = member.learner() ? Role.Learner : Role.Unknown;
     return new Finding(member, node, role, Health.Unreachable, vote, null, message);
   }
@@ -178,11 +178,11 @@ final class Assessor {
    * Needs two witnesses: our own failed probe, and a node that is not ready according to the API
    * server.
    */
-  private boolean witnessedDown(Member member, @Nullable Answer answer) {
+  private boolean witnessedDown(@Nullable String node, @Nullable Answer answer) {
     return round.apiReachable()
         && answer != null
         && !ofCredentials(answer)
-        && round.nodes().stream().anyMatch(n -> !n.ready() && Hosts.runs(n, member));
+        && selected(node).filter(n -> !n.ready()).isPresent();
   }
 
   /**
@@ -249,20 +249,17 @@ final class Assessor {
   private boolean hostOf(Member member, Answer answer) {
     return Hosts.of(member).contains(answer.host())
         || round.nodes().stream()
-            .anyMatch(n -> n.address().equals(answer.host()) && n.name().equals(member.name()));
+            .anyMatch(n -> n.address().equals(answer.host()) && Hosts.namedAfter(member, n));
   }
 
   private @Nullable String nodeOf(Member member, @Nullable Answer answer) {
-    return round.nodes().stream()
-        .filter(
-            n ->
-                Hosts.of(member).contains(n.address())
-                    || (answer != null
-                        && answer.memberId() == member.id()
-                        && answer.host().equals(n.address())))
-        .findFirst()
-        .or(() -> round.nodes().stream().filter(n -> n.name().equals(member.name())).findFirst())
-        .map(NodeFact::name)
-        .orElse(null);
+    Set<String> answeredAt =
+        answer != null && answer.memberId() == member.id() ? Set.of(answer.host()) : Set.of();
+    Stream<NodeFact> all = Stream.concat(round.nodes().stream(), round.otherNodes().stream());
+    return Hosts.nodeOf(member, answeredAt, all).map(NodeFact::name).orElse(null);
+  }
+
+  private Optional<NodeFact> selected(@Nullable String node) {
+    return round.nodes().stream().filter(n -> n.name().equals(node)).findFirst();
   }
 }

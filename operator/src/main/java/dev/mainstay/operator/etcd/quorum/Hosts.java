@@ -3,8 +3,12 @@ package dev.mainstay.operator.etcd.quorum;
 import dev.mainstay.operator.etcd.client.Member;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +17,8 @@ import java.util.stream.Stream;
  * left out.
  */
 public final class Hosts {
+  private static final Pattern SUFFIX = Pattern.compile("(-[0-9a-f]{8})?");
+
   private Hosts() {}
 
   /** The hosts of the member's peer and client URLs, without brackets. */
@@ -29,8 +35,33 @@ public final class Hosts {
     return host.startsWith("127.") || host.equals("::1") || host.equals("localhost");
   }
 
-  static boolean runs(NodeFact node, Member member) {
-    return of(member).contains(node.address()) || node.name().equals(member.name());
+  /**
+   * The node that runs a member. An address counts more than a name, because a new machine may have
+   * got the name of an old one. Among nodes that share an address, the name decides, and then the
+   * order.
+   *
+   * @param answeredAt hosts at which the member has answered with its id
+   */
+  public static Optional<NodeFact> nodeOf(
+      Member member, Set<String> answeredAt, Stream<NodeFact> nodes) {
+    Set<String> hosts =
+        Stream.concat(of(member).stream(), answeredAt.stream())
+            .filter(host -> !isLoopback(host))
+            .collect(Collectors.toSet());
+    Predicate<NodeFact> byAddress = node -> !Collections.disjoint(hosts, node.addresses());
+    Predicate<NodeFact> byName = node -> namedAfter(member, node);
+    return nodes
+        .filter(byAddress.or(byName))
+        .max(
+            Comparator.comparing(byAddress::test)
+                .thenComparing(byName::test)
+                .thenComparing(node -> node.name().equals(member.name())));
+  }
+
+  /** kubeadm gives a member the name of its node. k3s and RKE2 add eight random hex digits. */
+  static boolean namedAfter(Member member, NodeFact node) {
+    return member.name().startsWith(node.name())
+        && SUFFIX.matcher(member.name().substring(node.name().length())).matches();
   }
 
   /** The host of a URL, without brackets; empty if the URL has none. */

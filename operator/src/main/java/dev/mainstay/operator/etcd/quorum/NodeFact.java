@@ -1,16 +1,31 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import java.util.List;
+
 /**
- * A control-plane node as the Kubernetes API shows it. It is the second witness besides our own
- * probe.
+ * A node as the Kubernetes API shows it. It is the second witness besides our own probe.
  *
- * @param address the InternalIP, without brackets
+ * @param address the InternalIP, without brackets; the IPv4 one if the node has both
  * @param ready false only if the API server currently says that the node is not ready
  * @param zone the label {@code topology.kubernetes.io/zone}; empty if the node has none
+ * @param addresses all addresses of the node, including {@code address} and host names
+ * @param cordoned whether the node takes no new pods
  */
-public record NodeFact(String name, String address, boolean ready, String zone) {
+public record NodeFact(
+    String name,
+    String address,
+    boolean ready,
+    String zone,
+    List<String> addresses,
+    boolean cordoned) {
   public NodeFact {
-    zone = zone == null ? "" : zone; // missing in the file of an older version
+    // These two are missing in the file of an older version.
+    zone = zone == null ? "" : zone;
+    addresses = addresses == null ? List.of(address) : List.copyOf(addresses);
+  }
+
+  public NodeFact(String name, String address, boolean ready, String zone) {
+    this(name, address, ready, zone, List.of(address), false);
   }
 
   public NodeFact(String name, String address, boolean ready) {

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param zones by host of an external etcd's endpoint, its zone; an empty text if it has none
  * @param credentialProblem why no request could be sent; empty if there was no problem
  * @param performance the measurements that are available; they are read independently of the rounds
+ * @param otherNodes the nodes that the resource does not select; there may be thousands
  */
 public record Round(
     Instant time,
@@ -24,10 +25,24 @@ public record Round(
     List<Answer> answers,
     Map<String, String> zones,
     String credentialProblem,
-    Performance performance) {
+    Performance performance,
+    List<NodeFact> otherNodes) {
   public Round {
     nodes = List.copyOf(nodes);
     zones = Map.copyOf(zones);
     answers = List.copyOf(answers);
+    otherNodes = List.copyOf(otherNodes);
+  }
+
+  /** A round in a cluster without other nodes. */
+  public Round(
+      Instant time,
+      List<NodeFact> nodes,
+      boolean apiReachable,
+      List<Answer> answers,
+      Map<String, String> zones,
+      String credentialProblem,
+      Performance performance) {
+    this(time, nodes, apiReachable, answers, zones, credentialProblem, performance, List.of());
   }
 }
