@@ -13,8 +13,8 @@ public final class BenchmarksPage {
       """
       # Benchmarks
 
-      The `make bench-...` commands write this page from their results in `e2e/target/bench`. Change the program, not this
-      page.
+      The `make bench-...` commands generate this page. Each system runs alone, on three kubeadm control-plane nodes with
+      stacked etcd, in containers on one bridge. Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
 
       """;
 
@@ -60,7 +60,7 @@ public final class BenchmarksPage {
 
   private static String failover(FaultTable table) {
     return FAILOVER
-        + "\n\nHow long **new connections** fail after a fault. Clients with an open connection may wait longer.\n"
+        + "\n\nHow long **new connections** fail after a fault, in milliseconds.\n"
         + "Measured with `make bench-failover` on "
         + table.machines()
         + ".\n\n"
@@ -75,8 +75,6 @@ public final class BenchmarksPage {
     var text =
         new StringBuilder(
             """
-            Only one system is installed at a time, because two would slow each other down.
-
             | provider | profile | configuration |
             |---|---|---|
             """);
@@ -98,7 +96,7 @@ public final class BenchmarksPage {
     for (Scenario scenario : Scenario.values()) {
       for (FaultTableRow row : rows(table, scenario)) {
         text.append(
-            "| %s | %s | %s | %d | %d ms | %d ms | %d ms | %d ms | %d ms | %d | %d | %d | %s |\n"
+            "| %s | %s | %s | %d | %d | %d | %d | %d | %d | %d | %d | %d | %s |\n"
                 .formatted(
                     row.scenario(),
                     row.provider(),
@@ -112,12 +110,10 @@ public final class BenchmarksPage {
                     row.failedRequests(),
                     row.inHandRequests(),
                     row.requests(),
-                    row.reportedMedianMs() == null ? "" : row.reportedMedianMs() + " ms"));
+                    row.reportedMedianMs() == null ? "" : row.reportedMedianMs()));
       }
     }
-    text.append(
-        "\nPercentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.\n");
-    return text.append(table.reports()).append(table.lateness()).toString();
+    return text.append('\n').append(table.reports()).append(table.lateness()).toString();
   }
 
   private static List<FaultTableRow> rows(FaultTable table, Scenario scenario) {

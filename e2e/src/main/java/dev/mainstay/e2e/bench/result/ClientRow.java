@@ -48,7 +48,7 @@ record ClientRow(Scenario scenario, ClientKind kind, @Nullable Goal goal) {
   /** Highest median and 99th percentile, in milliseconds. */
   record Goal(long median, long p99) {
     String text() {
-      return median == p99 ? seconds(median) : seconds(median) + ", " + seconds(p99);
+      return median == p99 ? number(median) : number(median) + ", " + number(p99);
     }
 
     /** Says by how much the figures miss the goal; empty if they meet it. */
@@ -76,7 +76,7 @@ record ClientRow(Scenario scenario, ClientKind kind, @Nullable Goal goal) {
     }
 
     String text() {
-      return (runs == 1 ? seconds(median) : seconds(median) + ", " + seconds(p99))
+      return (runs == 1 ? number(median) : number(median) + ", " + number(p99))
           + " (%d)".formatted(runs);
     }
   }
@@ -113,15 +113,18 @@ record ClientRow(Scenario scenario, ClientKind kind, @Nullable Goal goal) {
   }
 
   static String seconds(Gap gap) {
-    return (gap.over() ? "" : "over ") + seconds(gap.millis());
+    return number(gap) + " s";
   }
 
-  /** Rounds up, so that a missed goal never looks met. */
-  private static String seconds(long millis) {
+  private static String number(Gap gap) {
+    return (gap.over() ? "" : "over ") + number(gap.millis());
+  }
+
+  /** Returns seconds without the unit. Rounds up, so that a missed goal never looks met. */
+  private static String number(long millis) {
     return BigDecimal.valueOf(millis, 3)
-            .setScale(millis < 10_000 ? 2 : 1, RoundingMode.CEILING)
-            .stripTrailingZeros()
-            .toPlainString()
-        + " s";
+        .setScale(millis < 10_000 ? 2 : 1, RoundingMode.CEILING)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 }

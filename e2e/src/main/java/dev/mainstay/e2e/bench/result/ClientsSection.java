@@ -7,9 +7,11 @@ import dev.mainstay.e2e.bench.result.ClientRow.Figures;
 import dev.mainstay.e2e.bench.result.ClientRow.Goal;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Ending;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Writes the page's section about real clients. Pure. */
 public final class ClientsSection {
@@ -17,9 +19,8 @@ public final class ClientsSection {
 
   private static final String METHOD =
       """
-      The cluster has three control-plane nodes with stacked etcd, and a worker with the clients. Its nodes are containers
-      on one bridge. Each system gets a new cluster. A node that loses its power first loses its network, so it closes no
-      connection.
+      The clients run on a worker. Each system gets a new cluster. A node that loses its power first loses its network, so
+      it closes no connection.
 
       - A **watch** has a connection of client-go (`kubectl proxy`) to the virtual IP, from the worker's host or from a
         masqueraded pod. Its ConfigMap changes ten times a second, and its time is the longest time without an event.
@@ -34,8 +35,7 @@ public final class ClientsSection {
         API server holds the lock of its address allocator until the write to the dead leader times out.
       - All changes go directly to an API server that the fault leaves alone. **etcd accepts writes** is the time until
         the first of them succeeds, or a longer pause after it.
-      - A run ends when all clients work again, or after %d s. Percentiles are nearest-rank: with fewer than 100 runs the
-        p99 is the maximum. A goal with one number is for both the median and the p99.
+      - A run ends when all clients work again, or after %d s. A goal with one number is for both median and p99.
       """
           .formatted(ClientTimes.LIMIT_SECONDS);
 
@@ -62,7 +62,7 @@ public final class ClientsSection {
   public static String tables(FaultTable table) {
     String withLeader = rows(table, true);
     List<FaultRun> runs = table.rows().stream().flatMap(row -> row.samples().stream()).toList();
-    return "Each cell has the median, the p99, and in brackets the number of runs.\n\n"
+    return "Each cell has the median and the p99 in seconds, and in brackets the number of runs.\n\n"
         + head()
         + rows(table, false)
         + (withLeader.isEmpty()
@@ -71,7 +71,7 @@ public final class ClientsSection {
                 + " writes in that run is added\nto the goal.\n\n"
                 + head()
                 + withLeader)
-        + "\nIn %d of %d runs the machine was so busy that the probe was late by more than %d ms.\n"
+        + "\nIn %d of %d runs the probe was late by more than %d ms.\n"
             .formatted(
                 runs.stream().filter(FaultRun::late).count(), runs.size(), FaultRun.LATE_MILLIS);
   }
@@ -85,6 +85,7 @@ public final class ClientsSection {
 
   private static String rows(FaultTable table, boolean leaderDied) {
     var text = new StringBuilder();
+    Set<Scenario> named = EnumSet.noneOf(Scenario.class);
     for (ClientRow row : ClientRow.ALL) {
       List<Optional<Figures>> cells =
           MeasuredSystem.WITH_CLIENTS.stream().map(s -> row.figures(table, s, leaderDied)).toList();
@@ -94,7 +95,7 @@ public final class ClientsSection {
         text.append(
             "| %s | %s | %s | %s | %s |\n"
                 .formatted(
-                    fault(row.scenario()),
+                    named.add(row.scenario()) ? fault(row.scenario()) : "",
                     row.kind().text(),
                     cells.stream()
                         .map(c -> c.map(Figures::text).orElse(""))

@@ -131,9 +131,8 @@ public record FaultTable(List<FaultTableRow> rows) {
       return "In no run that counts was the probe late by more than %d ms.\n"
           .formatted(FaultRun.LATE_MILLIS);
     }
-    return ("In %d run%s the probe was late by more than %d ms. Where the address moves and time is the"
-            + " result, such a run was repeated, and kept only after %d attempts; elsewhere it counts"
-            + " as it is.\n")
+    return ("In %d run%s the probe was late by more than %d ms. Where a move is timed, such a run is"
+            + " kept only after %d attempts.\n")
         .formatted(late, late == 1 ? "" : "s", FaultRun.LATE_MILLIS, FaultRun.MOST_ATTEMPTS);
   }
 

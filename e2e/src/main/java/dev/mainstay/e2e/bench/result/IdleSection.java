@@ -26,9 +26,8 @@ public final class IdleSection {
     return HEADING
         + "\n\n"
         + """
-        What a provider uses while nothing happens, in per cent of one core. Each one was alone in a three-node
-        cluster. Mainstay had one `ControlPlaneEndpoint` with the profile Balanced, and no `EtcdTopology`. The kubelet
-        reads the CPU time of the containers from their cgroups. Its own CPU time is that of its process.
+        CPU usage while nothing happens, in per cent of one core: of containers by their cgroups, of the kubelet by its
+        process. Mainstay had one `ControlPlaneEndpoint` with the profile Balanced, and no `EtcdTopology`.
 
         """
         + taken(table)
@@ -80,12 +79,12 @@ public final class IdleSection {
     return "| %s | %s | %s | %s | %s | %s | %s |\n"
         .formatted(
             provider,
-            percent(own),
-            percent(apiServer),
-            percent(table.cpu(HOLDER, named(ETCD))),
-            percent(table.cpu(HOLDER, named(KUBELET))),
+            number(own),
+            number(apiServer),
+            number(table.cpu(HOLDER, named(ETCD))),
+            number(table.cpu(HOLDER, named(KUBELET))),
             number(own / apiServer),
-            percent(table.cpu(BACKUP, IdleRow::own)));
+            number(table.cpu(BACKUP, IdleRow::own)));
   }
 
   private static String containers(IdleTable mainstay) {
@@ -112,8 +111,8 @@ public final class IdleSection {
           "| %s | %s | %s | %d MiB |\n"
               .formatted(
                   name,
-                  percent(mainstay.cpu(HOLDER, named(name))),
-                  percent(mainstay.cpu(BACKUP, named(name))),
+                  number(mainstay.cpu(HOLDER, named(name))),
+                  number(mainstay.cpu(BACKUP, named(name))),
                   mainstay.rows().stream()
                       .filter(named(name))
                       .mapToLong(IdleRow::workingSetMiB)

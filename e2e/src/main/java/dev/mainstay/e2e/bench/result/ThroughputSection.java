@@ -24,10 +24,9 @@ public final class ThroughputSection {
     var text = new StringBuilder();
     text.append(
         """
-        The same load goes alternately to the holder's API server (6443) and to the virtual IP, where HAProxy
-        spreads it over three API servers. `GET /version`; a new connection includes its TLS handshake. CPU is of both
-        HAProxy processes of the holder: what they use while idle, for health checks and probes, and what a
-        load adds to it.
+        The same load, `GET /version`, goes alternately to the holder's API server and through HAProxy to all three. Times
+        are in milliseconds, and include the TLS handshake of a new connection. CPU is that of the holder's two HAProxy
+        processes: while idle, and what the load adds.
 
         | load | per second | direct median | p99 | failed | through HAProxy median | p99 | failed | added median | added p99 | idle cores | CPU seconds for 10 000 |
         |---|---|---|---|---|---|---|---|---|---|---|---|
@@ -64,7 +63,7 @@ public final class ThroughputSection {
             """
                 .formatted(seen.wantedPerSecond(), LoadedRollOut.MOST_MEDIAN_MILLIS);
     return """
-    **Roll-out under load.** Other settings of HAProxy, rolled out by the operator (six pods), under %d new
+    **Roll-out under load.** The operator replaced the six pods of HAProxy under %d new
     connections per second: %d of %d failed, longest outage %d ms; the probe was late by at most %d ms.
     """
             .formatted(
@@ -79,9 +78,8 @@ public final class ThroughputSection {
   private static String watches(Watches seen) {
     return """
     **Held watches.** %d of %d watch connections opened and held through the virtual IP; %d lost in a
-    minute while idle, %d while the operator rolled other settings of HAProxy out: a replaced process ends what is
-    still open after 50 s (`hard-stop-after`). %d of %d new connections failed meanwhile. Both HAProxy processes
-    of the holder: %s MiB before, %s MiB with all of them, %s KiB for each.
+    minute while idle, %d in a [roll-out](operations.md#roll-out). %d of %d new connections failed meanwhile.
+    Both HAProxy processes of the holder: %s MiB before, %s MiB with all of them, %s KiB for each.
     """
         .formatted(
             seen.opened(),
@@ -96,7 +94,7 @@ public final class ThroughputSection {
   }
 
   private static String millis(double value) {
-    return number("%.2f ms", value);
+    return number("%.2f", value);
   }
 
   private static String number(String format, double value) {

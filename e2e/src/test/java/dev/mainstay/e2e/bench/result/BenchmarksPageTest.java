@@ -45,9 +45,9 @@ class BenchmarksPageTest {
             """
             | scenario | provider | profile | runs | min | median | p99 | disturbed median | disturbed p99 | failed | in flight | requests | reported median |
             |---|---|---|---|---|---|---|---|---|---|---|---|---|
-            | node-kill | HAProxyKeepalived | Balanced | 2 | 380 ms | 380 ms | 420 ms | 420 ms | 460 ms | 38 | 19 | 2000 | 370 ms |
-            | node-kill | kube-vip-manifest | tuned | 1 | 8100 ms | 8100 ms | 8100 ms | 8140 ms | 8140 ms | 400 | 200 | 1000 |  |
-            | rollout | HAProxyKeepalived | Balanced | 1 | 0 ms | 0 ms | 0 ms | 40 ms | 40 ms | 0 | 0 | 1000 |  |
+            | node-kill | HAProxyKeepalived | Balanced | 2 | 380 | 380 | 420 | 420 | 460 | 38 | 19 | 2000 | 370 |
+            | node-kill | kube-vip-manifest | tuned | 1 | 8100 | 8100 | 8100 | 8140 | 8140 | 400 | 200 | 1000 |  |
+            | rollout | HAProxyKeepalived | Balanced | 1 | 0 | 0 | 0 | 40 | 40 | 0 | 0 | 1000 |  |
             """)
         .contains("| kube-vip-manifest | tuned | kube-vip, lease 5/3/1 s |")
         .contains("How long **new connections** fail")
@@ -113,8 +113,8 @@ class BenchmarksPageTest {
     // Then
     assertThat(page)
         .contains(
-            "| new connections | 50 | 4.00 ms | 9.00 ms | 0 of 3000 | 4.15 ms | 9.50 ms | 1 of 3000"
-                + " | 0.15 ms | 0.50 ms | 0.041 | 0.46 |")
+            "| new connections | 50 | 4.00 | 9.00 | 0 of 3000 | 4.15 | 9.50 | 1 of 3000"
+                + " | 0.15 | 0.50 | 0.041 | 0.46 |")
         .contains("under 350 new\nconnections per second: 2 of 30000 failed, longest outage 12 ms;")
         .contains("1000 were wanted;")
         .contains("4999 of 5000 watch connections")

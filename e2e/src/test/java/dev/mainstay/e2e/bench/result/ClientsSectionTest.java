@@ -63,11 +63,11 @@ class ClientsSectionTest {
     // When, Then
     assertThat(ClientsSection.of(TABLE))
         .containsSubsequence(
-            "| watch from the host | 0.6 s, 1.7 s (2) | over 60 s (1) |  | 0.8 s, 1.5 s | **missed**: p99 by 0.2 s |",
-            "| new connections | 0.28 s, 0.28 s (2) | 0.28 s (1) |  |  |  |",
+            "| holder loses its power | watch from the host | 0.6, 1.7 (2) | over 60 (1) |  | 0.8, 1.5 | **missed**: p99 by 0.2 s |",
+            "\n|  | new connections | 0.28, 0.28 (2) | 0.28 (1) |  |  |  |",
             "the fault also ends etcd's leader",
-            "| watch from the host | 1.9 s (1) |  |  | 0.8 s, 1.5 s | met |",
-            "| etcd accepts writes | 1.2 s (1) |",
+            "| watch from the host | 1.9 (1) |  |  | 0.8, 1.5 | met |",
+            "| etcd accepts writes | 1.2 (1) |",
             "| Mainstay | Balanced | 9 | 0 | 0 | 0 |",
             "| kube-vip's manifest | ARP | 0 | 3 | 0 | 0 |")
         .doesNotContain("| planned switchover");

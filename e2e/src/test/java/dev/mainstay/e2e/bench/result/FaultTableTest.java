@@ -67,7 +67,7 @@ class FaultTableTest {
             Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
             Disturbed: from the first failed attempt to the first good one after the last failure.
             HAProxyKeepalived Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe; 420 ms was not reported.
-            In 1 run the probe was late by more than 50 ms. Where the address moves and time is the result, such a run was repeated, and kept only after 3 attempts; elsewhere it counts as it is.
+            In 1 run the probe was late by more than 50 ms. Where a move is timed, such a run is kept only after 3 attempts.
             """);
   }
 

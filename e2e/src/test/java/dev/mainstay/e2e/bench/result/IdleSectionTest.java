@@ -61,9 +61,9 @@ class IdleSectionTest {
         .contains(
             """
             |---|---|---|---|---|---|---|
-            | HAProxyKeepalived | 1.25 % | 5.00 % | 4.00 % | 2.00 % | 0.25 | 1.00 % |
-            | HAProxyKeepalived, two endpoints | 1.75 % | 5.00 % | 4.00 % | 2.00 % | 0.35 | 1.10 % |
-            | kube-vip-manifest | 0.25 % | 5.00 % | 4.00 % | 2.00 % | 0.05 | 0.05 % |
+            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 |
+            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 |
+            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 |
             """);
   }
 
@@ -75,8 +75,8 @@ class IdleSectionTest {
             """
             | container | node with the virtual IP | backup | working set |
             |---|---|---|---|
-            | mainstay-main-vip/agent | 0.25 % | 0.20 % | 72 MiB |
-            | mainstay-operator/operator | 1.00 % | 0.80 % | 72 MiB |
+            | mainstay-main-vip/agent | 0.25 | 0.20 | 72 MiB |
+            | mainstay-operator/operator | 1.00 | 0.80 | 72 MiB |
 
             A second `ControlPlaneEndpoint` adds 0.50 % on the node that has both virtual IPs, and 0.10 % on each other node.
             """);
