@@ -169,7 +169,7 @@ spec:
                 properties:
                   intervalSeconds:
                     default: 2
-                    description: "Seconds from one round of questions to the next. A lost member is on the resource within 10 s at the default of 2, later with a longer interval."
+                    description: "Seconds from one round of probes to the next. A lost member is on the resource within 10 s at the default of 2, later with a longer interval."
                     maximum: 30.0
                     minimum: 1.0
                     type: integer

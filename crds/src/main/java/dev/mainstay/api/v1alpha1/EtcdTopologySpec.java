@@ -166,7 +166,7 @@ public record EtcdTopologySpec(
           @Min(1)
           @Max(30)
           @JsonPropertyDescription(
-              "Seconds from one round of questions to the next. A lost member is on the resource"
+              "Seconds from one round of probes to the next. A lost member is on the resource"
                   + " within 10 s at the default of 2, later with a longer interval.")
           int intervalSeconds) {
     public Probe {
