@@ -15,7 +15,9 @@ if [ ! -e "$setting" ]; then
   echo "this kernel has no net.ipv4.tcp_migrate_req (Linux 5.14): a replaced HAProxy may reset connections it has not accepted yet"
 elif [ "$(cat /host/ipv4/tcp_syncookies 2>/dev/null || echo 0)" = 0 ]; then
   # The kernel may miscount the twin's queue and consider it full. Only SYN cookies keep it reachable then.
-  # docs/ports.md#kernel-settings has the steps that show it.
+  # To see it (Linux 7.3): set tcp_migrate_req to 1, and listen with SO_REUSEPORT and TCP_DEFER_ACCEPT. Connect, and send
+  # nothing. Open a second listener on the port, and close the first one. Reset the connection. The second listener now
+  # counts as full.
   echo "net.ipv4.tcp_migrate_req is not safe without SYN cookies and stays $(cat "$setting"): set net.ipv4.tcp_syncookies to 1 on the node, or a replaced HAProxy may cost connections"
 elif [ "$(cat "$setting")" = 1 ]; then
   echo "net.ipv4.tcp_migrate_req is 1"
