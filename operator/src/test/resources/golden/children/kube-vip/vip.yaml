@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "a95db8ad73"
+        mainstay.dev/config-hash: "420a1aa95c"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -46,6 +46,8 @@ spec:
               fieldPath: "spec.nodeName"
         - name: "MAINSTAY_SLOT_BASE"
           value: "9440"
+        - name: "MAINSTAY_HTTP_PORT"
+          value: "9430"
         - name: "JDK_JAVA_OPTIONS"
           value: "@/app/agent.options"
         - name: "MALLOC_ARENA_MAX"

@@ -84,6 +84,8 @@ spec:
               fieldPath: "spec.nodeName"
         - name: "MAINSTAY_SLOT_BASE"
           value: "9460"
+        - name: "MAINSTAY_HTTP_PORT"
+          value: "9430"
         - name: "JDK_JAVA_OPTIONS"
           value: "@/app/agent.options"
         - name: "MALLOC_ARENA_MAX"

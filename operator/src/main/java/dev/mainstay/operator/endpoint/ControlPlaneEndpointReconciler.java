@@ -100,7 +100,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   public ControlPlaneEndpointReconciler(EndpointDependencies on) {
     this.on = on;
     this.reporter = new Reporter(on.events(), on.clock());
-    this.dataPlane = new DataPlane(on.namespace(), on.images(), on.pullSecrets(), on.ca());
+    this.dataPlane =
+        new DataPlane(on.namespace(), on.images(), on.pullSecrets(), on.ca(), on.pagePort());
     this.allocations = new Allocations(on.json(), on.namespace());
     this.drift = new Drift(on.json());
     this.applier = new Applier(on.client(), on.namespace(), on.json(), on.clock());
@@ -116,6 +117,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
    * @param ca hash of the certificate authorities of the API servers, now
    * @param namespace of the operands
    * @param apiPort on which the operator's replicas look for API servers
+   * @param pagePort of the replicas' pages
    * @param nanos monotonic nanoseconds. All durations use it, because the system clock may be set
    *     back
    */
@@ -124,6 +126,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       Nodes nodes,
       String namespace,
       int apiPort,
+      int pagePort,
       DataPlaneImages images,
       List<String> pullSecrets,
       Supplier<String> ca,

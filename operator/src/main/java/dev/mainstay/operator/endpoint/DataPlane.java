@@ -36,19 +36,26 @@ final class DataPlane {
   private final DataPlaneImages images;
   private final List<String> pullSecrets;
   private final Supplier<String> ca;
+  private final int pagePort;
 
   /**
    * These settings are the same for all endpoints.
    *
    * @param pullSecrets names of the Secrets that the images are pulled with
    * @param ca hash of the certificate authorities of the API servers, now
+   * @param pagePort of the replicas' pages
    */
   DataPlane(
-      String namespace, DataPlaneImages images, List<String> pullSecrets, Supplier<String> ca) {
+      String namespace,
+      DataPlaneImages images,
+      List<String> pullSecrets,
+      Supplier<String> ca,
+      int pagePort) {
     this.namespace = namespace;
     this.images = images;
     this.pullSecrets = pullSecrets;
     this.ca = ca;
+    this.pagePort = pagePort;
   }
 
   /** The program that moves the virtual IPs of this endpoint. */
@@ -120,7 +127,8 @@ final class DataPlane {
         spec.nodeLabels(),
         seated,
         ca.get(),
-        pullSecrets);
+        pullSecrets,
+        pagePort);
   }
 
   /**

@@ -46,6 +46,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
   private final AddressSurvival addresses;
   private final EtcdMemory memory;
   private final int pagePort;
+  private final Exclusions exclusions;
   private final StatusFactory unwatched;
   private final PageReporter noTopology;
   private final List<Consumer<EtcdObservation>> listeners = new CopyOnWriteArrayList<>();
@@ -82,6 +83,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     this.addresses = addresses;
     this.memory = memory;
     this.pagePort = pagePort;
+    this.exclusions = new Exclusions(nanos);
     this.unwatched = new StatusFactory(clock, nanos, staleAfter, addresses, observer);
     this.noTopology = new PageReporter(Optional::empty, unwatched);
   }
@@ -137,6 +139,10 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     return all.isEmpty() ? List.of(noTopology.get()) : all;
   }
 
+  public Exclusions exclusions() {
+    return exclusions;
+  }
+
   @Override
   public Runnable listen(Consumer<EtcdObservation> listener) {
     listeners.add(listener);
@@ -171,6 +177,10 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       metrics.config().commonTags("topology", watch.topology());
       prober.listen(EtcdMetrics.register(metrics, reporter));
       prober.listen(seen -> listeners.forEach(l -> l.accept(seen)));
+      prober.listen(
+          seen ->
+              exclusions.observed(
+                  seen.view().latest().nodes(), seen.answers(), watch.times().interval()));
       prober.listen(seen -> memory.observed(seen, watch));
       memory.take(watch).ifPresent(k -> prober.resume(k.membership(), k.history()));
       prober.start();

@@ -39,6 +39,7 @@ final class ApiServers {
 
   private final Config base;
   private final Supplier<List<String>> nodeAddresses;
+  private final Supplier<Set<String>> excluded;
   private final int port;
   private final Executor threads;
   private final KubernetesSerialization json;
@@ -47,17 +48,20 @@ final class ApiServers {
    * Does not connect yet.
    *
    * @param nodeAddresses addresses of all nodes, this node's first
+   * @param excluded addresses of the nodes whose API server has the data of another cluster
    * @param threads starts one virtual thread per task; the clients use them
    * @param json used by all clients, because it remembers much about the classes that it has read
    */
   ApiServers(
       Config base,
       Supplier<List<String>> nodeAddresses,
+      Supplier<Set<String>> excluded,
       int port,
       Executor threads,
       KubernetesSerialization json) {
     this.base = base;
     this.nodeAddresses = nodeAddresses;
+    this.excluded = excluded;
     this.port = port;
     this.threads = threads;
     this.json = json;
@@ -68,6 +72,7 @@ final class ApiServers {
     Set<String> urls = new LinkedHashSet<>();
     nodeAddresses.get().forEach(a -> url(a).ifPresent(urls::add));
     urls.add(base.getMasterUrl());
+    urls.removeIf(this::isExcluded);
     for (String url : urls) {
       KubernetesClient client = client(url);
       if (ready(client)) {
@@ -76,6 +81,19 @@ final class ApiServers {
       client.close();
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether a URL may lead to another cluster. A replica would find another Lease there, and become
+   * a second leader. The Service may lead to any server.
+   */
+  boolean isExcluded(String server) {
+    Set<String> addresses = excluded.get();
+    return !addresses.isEmpty()
+        && nodeAddresses.get().stream()
+            .filter(address -> !addresses.contains(address))
+            .flatMap(address -> url(address).stream())
+            .noneMatch(server::equals);
   }
 
   /** Puts an IPv6 address into brackets. Empty if the text is no address. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -52,7 +53,8 @@ final class HttpPages implements AutoCloseable {
   /**
    * Binds the port at once, and throws IOException if it is taken.
    *
-   * @param token the token that readers on other nodes need for every page except {@link #check}
+   * @param token the token that readers on other nodes need for every page that is not {@link
+   *     #open}
    * @param namespace that has the Secret with the token
    */
   HttpPages(
@@ -79,11 +81,16 @@ final class HttpPages implements AutoCloseable {
    * because the kubelet reads it.
    */
   HttpPages check(String path, BooleanSupplier good) {
+    return open(path, () -> good.getAsBoolean() ? Optional.of("ok\n") : Optional.empty());
+  }
+
+  /** Adds a page that needs no token, for the node agents. Without a text it answers 503. */
+  HttpPages open(String path, Supplier<Optional<String>> page) {
     server.createContext(
         path,
         exchange -> {
-          boolean ok = good.getAsBoolean();
-          send(exchange, ok ? 200 : 503, TEXT, ok ? "ok\n" : "not yet\n");
+          Optional<String> text = page.get();
+          send(exchange, text.isPresent() ? 200 : 503, TEXT, text.orElse("not yet\n"));
         });
     return this;
   }

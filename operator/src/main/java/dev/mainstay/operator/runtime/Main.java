@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
-import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
@@ -22,6 +21,7 @@ import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.status.ExcludedNodes;
 import dev.mainstay.operator.token.TokenSecret;
 import dev.mainstay.operator.web.HtmlPage;
 import io.fabric8.kubernetes.client.Config;
@@ -36,7 +36,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,9 +158,15 @@ public final class Main {
 
   /** Runs one API session: finds a server, and returns when it is lost. */
   private void session() throws InterruptedException {
-    Optional<KubernetesClient> client =
-        new ApiServers(api.get(), this::apiCandidates, settings.apiPort(), threads, kubeJson)
-            .connect();
+    var servers =
+        new ApiServers(
+            api.get(),
+            () -> List.copyOf(nodeAddresses().values()),
+            this::excludedAddresses,
+            settings.apiPort(),
+            threads,
+            kubeJson);
+    Optional<KubernetesClient> client = servers.connect();
     if (client.isEmpty()) {
       return;
     }
@@ -170,7 +175,8 @@ public final class Main {
             client.get(), settings, threads, targets, this::watchTargets, this::reconcilers)) {
       session = open;
       readiness.reached();
-      open.watch(() -> ending);
+      String server = client.get().getMasterUrl().toString();
+      open.watch(() -> ending || servers.isExcluded(server));
     } catch (RuntimeException e) {
       LOG.atWarn().addKeyValue("error", e.toString()).log("API session broke off");
     } finally {
@@ -187,6 +193,7 @@ public final class Main {
             nodes,
             settings.namespace(),
             settings.apiPort(),
+            settings.httpPort(),
             settings.images(),
             settings.pullSecrets(),
             new ClusterCa(client.getConfiguration().getCaCertFile()),
@@ -215,6 +222,7 @@ public final class Main {
             settings.namespace())
         .check("/healthz", () -> true)
         .check("/readyz", readiness::ever)
+        .open(ExcludedNodes.PATH, () -> etcd.exclusions().current().map(ExcludedNodes::page))
         .text(
             "/metrics",
             () -> {
@@ -271,13 +279,18 @@ public final class Main {
     return open != null && open.leading();
   }
 
-  private List<String> apiCandidates() {
-    Set<String> addresses = new LinkedHashSet<>();
-    addresses.add(settings.hostAddress());
-    targets.endpoints().stream()
-        .map(EndpointTargets::nodes)
-        .forEach(nodes -> addresses.addAll(nodes.values()));
-    return List.copyOf(addresses);
+  /** By name, this node first. */
+  private Map<String, String> nodeAddresses() {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    addresses.put(settings.node(), settings.hostAddress());
+    targets.endpoints().forEach(endpoint -> endpoint.nodes().forEach(addresses::putIfAbsent));
+    return addresses;
+  }
+
+  private Set<String> excludedAddresses() {
+    Map<String, String> addresses = nodeAddresses();
+    addresses.keySet().retainAll(etcd.exclusions().current().orElse(ExcludedNodes.NONE).names());
+    return Set.copyOf(addresses.values());
   }
 
   /** Waits until the lease is released, so that the next leader need not wait until it expires. */

@@ -53,7 +53,7 @@ final class Session implements AutoCloseable {
     return leadership.leading();
   }
 
-  /** Returns when the server or the lease is lost, or the process ends. */
+  /** Returns when the server or the lease is lost, or {@code ending} says so. */
   void watch(BooleanSupplier ending) throws InterruptedException {
     while (!ending.getAsBoolean() && !leadership.lost()) {
       Thread.sleep(PAUSE_MILLIS);

@@ -81,6 +81,7 @@ public enum EndpointReason implements Reason {
   NOT_ANNOUNCED("NotAnnouncedEverywhere"),
   SEVERAL_HOLDERS("SeveralHolders"),
   VIEWS_DISAGREE("ViewsDisagree"),
+  OTHER_CLUSTER("OtherCluster"),
   SOME_DO_NOT_ANSWER("SomeDoNotAnswer"),
   NONE_ANSWERS("NoneAnswers"),
   ONLY_ONE_NODE("OnlyOneNode"),

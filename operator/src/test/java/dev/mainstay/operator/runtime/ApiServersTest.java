@@ -10,9 +10,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -21,28 +24,45 @@ class ApiServersTest {
   @ParameterizedTest
   @ValueSource(strings = {"::1", "no address"})
   void unusableAddressIsSkipped(String first, @TempDir Path folder) throws Exception {
+    assertThat(connected(folder, "localhost", List.of(first, "127.0.0.1"), Set.of()))
+        .contains("127.0.0.1");
+  }
+
+  /** The Service leads to the stand-in, and may lead to any server. */
+  @ParameterizedTest(name = "without {0}")
+  @CsvSource(
+      textBlock =
+          """
+          # NODE,    EXCLUDED,  CONNECTED
+          127.0.0.1, ::1,       127.0.0.1
+          127.0.0.1, 127.0.0.1,
+          ::1,       ::1,
+          ::1,       ,          127.0.0.1
+          """)
+  void serverOfAnotherClusterIsNotUsed(
+      String node, String excluded, String connected, @TempDir Path folder) throws Exception {
+    assertThat(
+            connected(
+                folder, "127.0.0.1", List.of(node), excluded == null ? Set.of() : Set.of(excluded)))
+        .isEqualTo(Optional.ofNullable(connected));
+  }
+
+  private static Optional<String> connected(
+      Path folder, String service, List<String> nodes, Set<String> excluded) throws Exception {
     try (var cluster = new StandInCluster(folder)) {
-      // Given
       Map<String, String> env = cluster.environment();
       int port = Settings.from(env).apiPort();
       Config base =
           new ConfigBuilder(Config.empty())
-              .withMasterUrl("https://localhost:" + port)
+              .withMasterUrl("https://" + service + ":" + port)
               .withCaCertFile(env.get("KUBERNETES_CERTS_CA_FILE"))
               .build();
       var servers =
           new ApiServers(
-              base,
-              () -> List.of(first, "127.0.0.1"),
-              port,
-              Thread::startVirtualThread,
-              new KubeJson());
-
-      // When
-      try (KubernetesClient client = servers.connect().orElseThrow()) {
-        // Then
-        assertThat(client.getMasterUrl().getHost()).isEqualTo("127.0.0.1");
-      }
+              base, () -> nodes, () -> excluded, port, Thread::startVirtualThread, new KubeJson());
+      Optional<KubernetesClient> client = servers.connect();
+      client.ifPresent(KubernetesClient::close);
+      return client.map(open -> open.getMasterUrl().getHost());
     }
   }
 }

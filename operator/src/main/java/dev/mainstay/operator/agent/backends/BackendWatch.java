@@ -63,6 +63,11 @@ public final class BackendWatch {
     states = BackendStates.of(all, reports.values());
   }
 
+  /** The API servers of the load balancers, as of the last {@link #update}. */
+  public List<Backend> all() {
+    return states.all();
+  }
+
   /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
   public boolean step() {
     Set<String> now = held.get();

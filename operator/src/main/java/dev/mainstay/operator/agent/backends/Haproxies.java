@@ -11,12 +11,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Talks to the two HAProxy processes on their health ports. Safe for concurrent use. */
 public final class Haproxies implements LoadBalancers {
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final int LONGEST_ANSWER = 16 << 10;
+  private static final List<String> PROXIES = List.of("apiservers", "last-resort");
 
   /** HAProxy takes commands only from a privileged port. NFS clients use those from 665 on. */
   private static final int FIRST_SOURCE_PORT = 600;
@@ -76,23 +78,48 @@ public final class Haproxies implements LoadBalancers {
   }
 
   @Override
+  public void disable(Backend backend) {
+    PROXIES.forEach(proxy -> command("maint", proxy, backend));
+  }
+
+  /** One that does not listen starts with all servers enabled. One that is frozen does not. */
+  @Override
+  public boolean enable(Backend backend) {
+    boolean taken = true;
+    for (int port : ports) {
+      Optional<String> servers = machine.node().page(port, "/servers", TIMEOUT);
+      if (servers.isEmpty()) {
+        taken &= !machine.node().listens(LOOPBACK.getHostAddress(), port);
+      } else if (Backend.parse(servers.get()).contains(backend)) {
+        for (String proxy : PROXIES) {
+          taken &= command(port, "ready", proxy, backend);
+        }
+      }
+    }
+    return taken;
+  }
+
+  @Override
   public void endConnections(Backend backend) {
-    command("shutdown", "apiservers", backend);
-    command("shutdown", "last-resort", backend);
+    PROXIES.forEach(proxy -> command("shutdown", proxy, backend));
   }
 
   private void command(String action, String proxy, Backend backend) {
+    knowing(backend).forEach(port -> command(port, action, proxy, backend));
+  }
+
+  private boolean command(int port, String action, String proxy, Backend backend) {
     String form = "b=%s&s=%s&action=%s".formatted(proxy, backend.name(), action);
-    for (int port : knowing(backend)) {
-      try {
-        if (!post(port, form).contains(";st=DONE")) {
-          throw new IOException("it does not know the command or the server");
-        }
-      } catch (IOException e) {
-        machine
-            .log()
-            .accept("the load balancer on port %d did not take %s: %s".formatted(port, form, e));
+    try {
+      if (!post(port, form).contains(";st=DONE")) {
+        throw new IOException("it does not know the command or the server");
       }
+      return true;
+    } catch (IOException e) {
+      machine
+          .log()
+          .accept("the load balancer on port %d did not take %s: %s".formatted(port, form, e));
+      return false;
     }
   }
 

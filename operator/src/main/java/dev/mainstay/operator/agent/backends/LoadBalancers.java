@@ -20,6 +20,12 @@ public interface LoadBalancers {
   /** Takes {@link #markDown} back. */
   void markUp(Backend backend);
 
+  /** No new connection goes to the server, whatever its health, not even as the last resort. */
+  void disable(Backend backend);
+
+  /** Takes {@link #disable} back. Returns false if a load balancer may have missed it. */
+  boolean enable(Backend backend);
+
   /** Ends all connections to the server. */
   void endConnections(Backend backend);
 }

@@ -24,6 +24,7 @@ public final class SourceWatch {
   private final Node node;
   private final Consumer<List<Link>> listener;
   private final SourceLoss loss = new SourceLoss();
+  private boolean excluded;
 
   public SourceWatch(Machine machine) {
     this(machine, links -> {});
@@ -45,14 +46,19 @@ public final class SourceWatch {
     listener.accept(links);
   }
 
+  /** An excluded node must not hold an address either. The same files tell keepalived that. */
+  public synchronized void exclude(boolean now) {
+    if (now != excluded) {
+      excluded = now;
+      look(node.links());
+    }
+  }
+
   private void tell(String address, boolean lost) {
     try {
-      if (machine.files().sourceLost(address, lost)) {
-        machine
-            .log()
-            .accept(
-                "%s, which keepalived speaks from, is %s"
-                    .formatted(address, lost ? "gone" : "back"));
+      if (machine.files().sourceLost(address, lost || excluded)) {
+        String state = lost ? "gone" : excluded ? "not used while this node is excluded" : "back";
+        machine.log().accept("%s, which keepalived speaks from, is %s".formatted(address, state));
       }
     } catch (IOException e) {
       machine.log().accept("keepalived cannot be told about %s: %s".formatted(address, e));

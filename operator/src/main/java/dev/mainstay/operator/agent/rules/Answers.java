@@ -34,6 +34,12 @@ public final class Answers {
     return OK.matcher(answer).lookingAt();
   }
 
+  /** The content of an answer with the status 200; otherwise empty text. */
+  public static String body(String answer) {
+    int head = answer.indexOf("\r\n\r\n");
+    return ok(answer) && head >= 0 ? answer.substring(head + 4) : "";
+  }
+
   /** The name of the node that answered {@code /whoami}. */
   static String name(String answer) {
     Matcher name = NAME.matcher(answer);

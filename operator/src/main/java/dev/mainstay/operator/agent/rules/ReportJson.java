@@ -50,7 +50,8 @@ public final class ReportJson {
         new Field("woken", report.woken().isEmpty() ? null : new TreeMap<>(report.woken())),
         new Field(
             "alsoAnswering",
-            report.alsoAnswering().isEmpty() ? null : new TreeMap<>(report.alsoAnswering())));
+            report.alsoAnswering().isEmpty() ? null : new TreeMap<>(report.alsoAnswering())),
+        new Field("excluded", report.excluded().isEmpty() ? null : report.excluded()));
   }
 
   private static List<Field> vrrp(NodeReport.Vrrp vrrp) {

@@ -78,7 +78,8 @@ public final class AgentMain {
     machine = new Machine(new LocalNode(clock::millis), files, slot, clock, this::log);
     var held = new HeldAddresses(machine);
     sources = new SourceWatch(machine, held::update);
-    deadConnections = new DeadConnections(machine, held);
+    int pagePort = Integer.parseInt(env.getOrDefault("MAINSTAY_HTTP_PORT", "9430"));
+    deadConnections = new DeadConnections(machine, held, sources, pagePort);
     agent =
         new Agent(
             machine,
@@ -123,6 +124,7 @@ public final class AgentMain {
     log("ready %d ms after the start of the JVM".formatted(figures.ready()));
     start("wake-up", deadConnections::wakeClients);
     start("backends", deadConnections::watchBackends);
+    start("exclusions", deadConnections::watchExclusions);
     while (true) {
       pause();
       round();

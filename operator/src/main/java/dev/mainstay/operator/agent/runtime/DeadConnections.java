@@ -2,6 +2,8 @@ package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
 import dev.mainstay.operator.agent.backends.BackendWatch;
+import dev.mainstay.operator.agent.backends.ExclusionSource;
+import dev.mainstay.operator.agent.backends.ExclusionWatch;
 import dev.mainstay.operator.agent.backends.Haproxies;
 import dev.mainstay.operator.agent.backends.LocalNetwork;
 import dev.mainstay.operator.agent.kernel.LinuxTcp;
@@ -9,6 +11,7 @@ import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.SourceWatch;
 import dev.mainstay.operator.agent.rules.WakeUpConfig;
 import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
@@ -39,18 +42,24 @@ final class DeadConnections {
   private final OwnClients own;
   private final WakeUp wakeUp;
   private final BackendWatch backends;
+  private final ExclusionSource replicas;
+  private final ExclusionWatch exclusions;
   private WakeUpConfig config = WakeUpConfig.NONE;
 
-  DeadConnections(Machine machine, HeldAddresses held) {
+  /** {@code pagePort}: of the operator's replicas. */
+  DeadConnections(Machine machine, HeldAddresses held, SourceWatch sources, int pagePort) {
     this.machine = machine;
     own = new OwnClients(machine, tcp, held);
     PeerPages peers = PeerPages.overHttp(machine.slot().statusPort(), machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
-    backends = new BackendWatch(machine, held, new LocalNetwork(), new Haproxies(machine), threads);
+    var loadBalancers = new Haproxies(machine);
+    backends = new BackendWatch(machine, held, new LocalNetwork(), loadBalancers, threads);
+    replicas = new ExclusionSource(machine, pagePort, backends::all);
+    exclusions = new ExclusionWatch(machine, loadBalancers, sources::exclude);
     held.onChange(backendWork::tell);
   }
 
-  /** Called after each round. Returns its report with the numbers of woken clients. */
+  /** Called after each round. Adds the woken clients and the excluded nodes to its report. */
   NodeReport after(Agent.Findings round) {
     backends.update(round.report().loadBalancers());
     WakeUpConfig active = machine.files().active().wakeUp();
@@ -59,7 +68,7 @@ final class DeadConnections {
       wakeUpWork.tell();
     }
     wakeUp.fetch(round.digests(), threads);
-    return round.report().withWoken(wakeUp.woken());
+    return round.report().withWoken(wakeUp.woken()).withExcluded(exclusions.excluded().names());
   }
 
   Optional<String> clientsPage(InetAddress asking) {
@@ -105,6 +114,14 @@ final class DeadConnections {
               ? untilBeat - BackendWatch.INTERVAL_MILLIS
               : untilBeat;
       var _ = backendWork.await(watching ? pause : Long.MAX_VALUE);
+    }
+  }
+
+  /** Never returns. */
+  void watchExclusions() {
+    while (true) {
+      exclusions.step(replicas.next(), backends.all());
+      machine.time().sleep(Beat.AGENT.after(Instant.now()).toMillis());
     }
   }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     keepalived configuration, also if they lose the labels
  * @param caHash hash of the certificate authorities that the load balancers trust
  * @param pullSecrets names of image pull secrets in that namespace
+ * @param pagePort of the replicas' pages, where the agents learn which nodes are excluded
  */
 public record ChildSettings(
     String endpoint,
@@ -35,7 +36,8 @@ public record ChildSettings(
     @Nullable Map<String, String> nodeSelector,
     Set<String> seated,
     String caHash,
-    List<String> pullSecrets) {
+    List<String> pullSecrets,
+    int pagePort) {
   public ChildSettings {
     nodeSelector = nodeSelector == null ? null : Map.copyOf(nodeSelector);
     seated = Set.copyOf(seated);
@@ -66,6 +68,7 @@ public record ChildSettings(
         selector,
         nodes,
         caHash,
-        pullSecrets);
+        pullSecrets,
+        pagePort);
   }
 }

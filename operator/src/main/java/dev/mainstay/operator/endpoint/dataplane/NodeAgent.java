@@ -74,6 +74,7 @@ public final class NodeAgent {
             "/opt/java/bin/java",
             "dev.mainstay.operator.agent.runtime.AgentMain")
         .addToEnv(
+            env("MAINSTAY_HTTP_PORT", Integer.toString(settings.pagePort())),
             // In the image, this variable has the options of the operator.
             env("JDK_JAVA_OPTIONS", "@/app/agent.options"),
             // glibc reserves memory for each core otherwise, and the agent rarely uses two at once.

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param woken by virtual IP, how many clients the node woke when it got the address the last time
  * @param alsoAnswering by virtual IP that the node has and sends ARP probes for, the hardware
  *     addresses of other machines that keep answering them
+ * @param excluded nodes whose API server this node does not use, because it has the data of another
+ *     cluster
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -31,7 +34,8 @@ public record NodeReport(
     boolean speaksVrrp,
     @Nullable Kubelet kubelet,
     Map<String, Integer> woken,
-    Map<String, List<String>> alsoAnswering) {
+    Map<String, List<String>> alsoAnswering,
+    List<String> excluded) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -40,6 +44,7 @@ public record NodeReport(
     listening = listening == null ? List.of() : List.copyOf(listening);
     woken = woken == null ? Map.of() : Map.copyOf(woken);
     alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
+    excluded = excluded == null ? List.of() : List.copyOf(excluded);
   }
 
   /** The report of a node that has had no virtual IP yet. */
@@ -62,7 +67,8 @@ public record NodeReport(
         speaksVrrp,
         kubelet,
         Map.of(),
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   /**
@@ -169,7 +175,8 @@ public record NodeReport(
         speaksVrrp,
         kubelet,
         woken,
-        alsoAnswering);
+        alsoAnswering,
+        excluded);
   }
 
   public NodeReport withWoken(Map<String, Integer> counts) {
@@ -183,7 +190,8 @@ public record NodeReport(
         speaksVrrp,
         kubelet,
         counts,
-        alsoAnswering);
+        alsoAnswering,
+        excluded);
   }
 
   public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
@@ -197,7 +205,23 @@ public record NodeReport(
         speaksVrrp,
         kubelet,
         woken,
-        machines);
+        machines,
+        excluded);
+  }
+
+  public NodeReport withExcluded(Collection<String> nodes) {
+    return new NodeReport(
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        woken,
+        alsoAnswering,
+        List.copyOf(nodes));
   }
 
   /** Virtual IPs on which clients reach this node. */

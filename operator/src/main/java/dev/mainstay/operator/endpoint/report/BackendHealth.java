@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.observe.NodeReport.LoadBalancer;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.ExcludedNodes;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.Collection;
@@ -30,6 +31,17 @@ final class BackendHealth {
     }
     if (loadBalancers(reports.values()).noneMatch(LoadBalancer::healthy)) {
       return Line.unknown("No HAProxy answers, so the API servers are not checked.");
+    }
+    List<String> excluded =
+        reports.values().stream().flatMap(r -> r.excluded().stream()).distinct().sorted().toList();
+    if (!excluded.isEmpty()) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.OTHER_CLUSTER,
+          ("The etcd member of %s belongs to another cluster than the majority, so the load"
+                  + " balancers do not use that node's API server, and the node holds no virtual IP."
+                  + " %s")
+              .formatted(String.join(", ", excluded), ExcludedNodes.ADVICE));
     }
     int up = seen.backendsUp();
     String path = plan.spec().healthCheck().path();

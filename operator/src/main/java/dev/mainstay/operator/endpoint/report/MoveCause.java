@@ -119,6 +119,9 @@ final class MoveCause {
     if (report.isEmpty()) {
       return new Cause(Kind.Failover, "NodeSilent");
     }
+    if (report.get().excluded().contains(from)) {
+      return new Cause(Kind.Failover, "NodeExcluded");
+    }
     String state =
         report.get().vrrp().stream()
             .filter(v -> v.address().equals(move.address()))

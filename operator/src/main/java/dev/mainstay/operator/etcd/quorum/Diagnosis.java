@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
+import dev.mainstay.operator.status.ExcludedNodes;
 import java.util.stream.Collectors;
 
 /**
@@ -18,7 +19,7 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
   /** The explanation as text; empty if nothing is wrong. */
   String detail() {
     String foreign = foreign();
-    return !foreign.isEmpty() ? foreign : quorate ? contested() : silence();
+    return !foreign.isEmpty() ? foreign + exclusion() : quorate ? contested() : silence();
   }
 
   private String contested() {
@@ -34,6 +35,19 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
         .map(a -> a.host() + " answers for cluster " + Member.hex(a.clusterId()))
         .sorted()
         .collect(Collectors.joining(", "));
+  }
+
+  private String exclusion() {
+    return ForeignMembers.of(round.nodes(), round.answers())
+        .map(ExcludedNodes::names)
+        .filter(nodes -> !nodes.isEmpty())
+        .map(
+            nodes ->
+                ". Mainstay excludes the API server of %s. %s"
+                    .formatted(String.join(", ", nodes), ExcludedNodes.ADVICE))
+        .orElse(
+            ". Stop writing clients and find out which member was re-initialised; an address that"
+                + " was never a member here has to leave spec.external.endpoints.");
   }
 
   private Obstacle unproven() {

@@ -44,9 +44,7 @@ public final class Reasons {
                       .sorted()
                       .collect(Collectors.joining(", "))
                   + "; "
-                  + seen.detail()
-                  + ". Stop writing clients and find out which member was re-initialised; an"
-                  + " address that was never a member here has to leave spec.external.endpoints.";
+                  + seen.detail();
           case QuorumLost -> "a majority of the voters is out. " + problems(findings);
           case Unknown ->
               seen.obstacle() == Obstacle.NONE

@@ -291,6 +291,16 @@ class BackendWatchTest {
     }
 
     @Override
+    public void disable(Backend backend) {
+      commands.add("disable " + backend.name());
+    }
+
+    @Override
+    public boolean enable(Backend backend) {
+      return commands.add("enable " + backend.name());
+    }
+
+    @Override
     public void endConnections(Backend backend) {
       commands.add("end " + backend.name());
       endedAt = node.millis();

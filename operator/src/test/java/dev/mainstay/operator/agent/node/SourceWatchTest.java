@@ -36,6 +36,18 @@ class SourceWatchTest {
     assertThat(node.log).containsExactly("192.0.2.11, which keepalived speaks from, is gone");
   }
 
+  @Test
+  void excludedNodeMayNotHoldUntilTheExclusionEnds() {
+    // When
+    watch.exclude(true);
+    watch.look(node.links());
+
+    // Then
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("1\n");
+    watch.exclude(false);
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("0\n");
+  }
+
   /** Even the loopback interface is missing then. */
   @Test
   void lookThatFailsSaysNothing() {

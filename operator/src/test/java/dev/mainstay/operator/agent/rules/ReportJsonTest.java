@@ -40,7 +40,8 @@ class ReportJsonTest {
               true,
               new Kubelet("https://192.0.2.11:6443"),
               Map.of("192.0.2.100", 17),
-              Map.of("192.0.2.100", List.of("02:00:00:00:00:12"), "192.0.2.101", List.of())));
+              Map.of("192.0.2.100", List.of("02:00:00:00:00:12"), "192.0.2.101", List.of()),
+              List.of("cp-3")));
 
   private static final Answer EMPTY =
       new Answer(

@@ -41,7 +41,8 @@ class RemoverTest {
             Map.of(),
             Set.of(),
             "",
-            List.of());
+            List.of(),
+            9430);
 
     // When: there is no API server, so any write would fail
     Config nowhere = new ConfigBuilder(Config.empty()).withMasterUrl("http://127.0.0.1:1").build();

@@ -31,7 +31,8 @@ class ChildrenGoldenTest {
           Map.of("node-role.kubernetes.io/control-plane", ""),
           Set.of("cp-1", "cp-2"),
           "abcdef0123",
-          List.of());
+          List.of(),
+          9430);
 
   @Test
   void buildsTheOperandsOfOneEndpoint() throws IOException {
@@ -73,7 +74,8 @@ class ChildrenGoldenTest {
             Map.of("role", "cp"),
             Set.of(),
             "0123abcdef",
-            List.of("pull"));
+            List.of("pull"),
+            9430);
 
     // When
     DaemonSet lb = LbDaemonSet.of(settings, Twin.B, "mainstay-edge-lb-0123456789", "0123456789");
@@ -100,7 +102,8 @@ class ChildrenGoldenTest {
             Map.of(),
             Set.of(),
             "abcdef0123",
-            List.of());
+            List.of(),
+            9430);
 
     // When
     DaemonSet vip = VipDaemonSet.of(settings);

@@ -44,7 +44,8 @@ class KubeVipProviderTest {
           Map.of(),
           Set.of(),
           "abcdef0123",
-          List.of());
+          List.of(),
+          9430);
 
   private final KubeVipProvider provider =
       new KubeVipProvider("kube-vip:v1.2.1", new Lease(15, 10, 2));

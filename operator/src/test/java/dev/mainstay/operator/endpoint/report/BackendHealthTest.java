@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,21 +41,37 @@ class BackendHealthTest {
           """)
   void refusedCheckIsToldFromFailingServer(
       String a, String b, Truth truth, EndpointReason reason, String message) {
-    // Given
-    var spec = Specs.with("");
-    var seen = new SnapshotBuilder(spec);
-    NODES.forEach(node -> seen.node(node, "192.0.2.1", false));
-    var pair = Map.of("a", loadBalancer(a), "b", loadBalancer(b));
-    seen.report("cp-1", new NodeReport("cp-1", null, null, pair, null, null, false, null));
-    List<Backend> backends = NODES.stream().map(n -> new Backend(n, "192.0.2.1", 6443)).toList();
-    var plan = new EndpointPlan("main", spec, 0, backends, List.of(), new Allocation(0, Map.of()));
-
     // When
-    Line line = BackendHealth.of(seen.build(), plan);
+    Line line = health(report(a, b));
 
     // Then
     assertThat(line).extracting(Line::truth, Line::reason).containsExactly(truth, reason);
     assertThat(line.message()).contains(message);
+  }
+
+  @Test
+  void excludedServerIsToldFromFailingServer() {
+    // When
+    Line line = health(report("200 200 500", "200 200 500").withExcluded(List.of("cp-3")));
+
+    // Then
+    assertThat(line.reason()).isEqualTo(EndpointReason.OTHER_CLUSTER);
+    assertThat(line.message()).contains("member of cp-3", "Service kubernetes");
+  }
+
+  private static NodeReport report(String a, String b) {
+    var pair = Map.of("a", loadBalancer(a), "b", loadBalancer(b));
+    return new NodeReport("cp-1", null, null, pair, null, null, false, null);
+  }
+
+  private static Line health(NodeReport report) {
+    var spec = Specs.with("");
+    var seen = new SnapshotBuilder(spec);
+    NODES.forEach(node -> seen.node(node, "192.0.2.1", false));
+    seen.report("cp-1", report);
+    List<Backend> backends = NODES.stream().map(n -> new Backend(n, "192.0.2.1", 6443)).toList();
+    var plan = new EndpointPlan("main", spec, 0, backends, List.of(), new Allocation(0, Map.of()));
+    return BackendHealth.of(seen.build(), plan);
   }
 
   private static LoadBalancer loadBalancer(String answers) {

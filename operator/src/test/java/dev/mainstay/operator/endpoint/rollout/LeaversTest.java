@@ -74,6 +74,7 @@ class LeaversTest {
         Map.of(),
         Set.of(seated),
         "",
-        List.of());
+        List.of(),
+        9430);
   }
 }
