@@ -73,6 +73,13 @@ etcd:
     ca: ca.crt
     certificate: healthcheck-client.crt
     key: healthcheck-client.key
+    # Without that key in kubeadm's folder, the certificates of k3s or RKE2 are used. Their two folders
+    # below /var/lib/rancher are created, empty, where they are missing.
+    search: true
+    # Reads files that belong to another user than root, with the capability DAC_OVERRIDE.
+    anyOwner: true
+  # The members of etcd and the steps to recover it, in /var/lib/mainstay/recovery.txt on each node.
+  recoveryFile: true
   # Secrets of the release's namespace with ca.crt, tls.crt and tls.key, that an EtcdTopology of an
   # external etcd may name. What is not in this list cannot be used, whoever writes the resource.
   secrets: []

@@ -1,5 +1,12 @@
 {{- $operator := .Values.operator }}
 {{- $certificates := .Values.etcd.certificates }}
+{{- /* After helm upgrade --reuse-values newer values are missing, so only "false" turns them off. */}}
+{{- $anyOwner := ne (toString $certificates.anyOwner) "false" }}
+{{- $recoveryFile := ne (toString .Values.etcd.recoveryFile) "false" }}
+{{- $also := dict }}
+{{- if and (ne (toString $certificates.search) "false") (eq $certificates.hostPath "/etc/kubernetes/pki/etcd") }}
+{{- $also = dict "k3s" "/var/lib/rancher/k3s/server/tls/etcd" "rke2" "/var/lib/rancher/rke2/server/tls/etcd" }}
+{{- end }}
 {{- $pullSecrets := include "mainstay.pullSecrets" . | fromJsonArray }}
 apiVersion: apps/v1
 kind: DaemonSet
@@ -64,14 +71,19 @@ spec:
         - |
           {{- .Files.Get "files/copy-etcd-certificates.sh" | nindent 10 }}
         env:
-        - {name: FROM, value: /host/etcd}
+        # First, so that the kubelet puts it into the names of the files.
+        - name: NODE_NAME
+          valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+        - {name: FROM, value: /host{{ $certificates.hostPath }}}
+        {{- with $also }}
+        - {name: ALSO, value: /host{{ .k3s }} /host{{ .rke2 }}}
+        {{- end }}
         - {name: TO, value: /run/mainstay/etcd}
         - {name: INTERVAL, value: "30"}
         - {name: CA, value: {{ $certificates.ca | quote }}}
         - {name: CERTIFICATE, value: {{ $certificates.certificate | quote }}}
         - {name: KEY, value: {{ $certificates.key | quote }}}
-        # The key is root's, mode 0600: its owner may read it without any capability. The group is
-        # the operator's, so that it may read the copies, mode 0440.
+        # The group is the operator's, so that it may read the copies, mode 0440.
         securityContext:
           runAsNonRoot: false
           runAsUser: 0
@@ -80,12 +92,23 @@ spec:
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
+            {{- if $anyOwner }}
+            # For files of another user than root. The host's folders are mounted read-only. Not
+            # DAC_READ_SEARCH: it opens files outside the mounts too, through open_by_handle_at.
+            add: [DAC_OVERRIDE]
+            {{- end }}
         resources:
           requests: {cpu: 5m, memory: 8Mi}
           limits: {memory: 32Mi}
         volumeMounts:
-        - {name: host-etcd, mountPath: /host/etcd, readOnly: true}
+        - {name: host-etcd, mountPath: /host{{ $certificates.hostPath }}, readOnly: true}
+        {{- range $name, $path := $also }}
+        - {name: host-{{ $name }}, mountPath: /host{{ $path }}, readOnly: true}
+        {{- end }}
         - {name: etcd, mountPath: /run/mainstay/etcd}
+      {{- if $recoveryFile }}
+      {{- include "mainstay.recoveryFile.sidecar" . | nindent 6 }}
+      {{- end }}
       {{- end }}
       containers:
       - name: operator
@@ -182,4 +205,12 @@ spec:
       # "Directory": where etcd runs elsewhere the pod must start all the same.
       - name: host-etcd
         hostPath: {path: {{ $certificates.hostPath }}, type: DirectoryOrCreate}
+      {{- range $name, $path := $also }}
+      # Below /var/lib, which can be written also on hosts with a read-only root.
+      - name: host-{{ $name }}
+        hostPath: {path: {{ $path }}, type: DirectoryOrCreate}
+      {{- end }}
+      {{- if $recoveryFile }}
+      {{- include "mainstay.recoveryFile.volume" . | nindent 6 }}
+      {{- end }}
       {{- end }}

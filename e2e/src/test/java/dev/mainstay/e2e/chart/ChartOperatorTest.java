@@ -27,17 +27,93 @@ class ChartOperatorTest {
     // Then
     JsonNode sidecar = pod.at("/initContainers/0");
     JsonNode operator = pod.at("/containers/0");
-    assertThat(mounts(sidecar)).containsExactly("host-etcd ro", "etcd rw");
+    assertThat(mounts(sidecar))
+        .containsExactly("host-etcd ro", "host-k3s ro", "host-rke2 ro", "etcd rw");
     assertThat(mounts(operator)).containsExactly("api-access ro", "state rw", "tmp rw", "etcd ro");
     assertThat(pod.path("automountServiceAccountToken").asBoolean(true)).isFalse();
     for (JsonNode container : List.of(sidecar, operator)) {
       JsonNode context = container.path("securityContext");
-      assertThat(context.path("capabilities").toString()).isEqualTo("{\"drop\":[\"ALL\"]}");
       assertThat(context.path("readOnlyRootFilesystem").asBoolean()).isTrue();
       assertThat(context.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
     }
+    assertThat(capabilities(operator)).isEqualTo("{\"drop\":[\"ALL\"]}");
+    assertThat(capabilities(sidecar)).isEqualTo("{\"drop\":[\"ALL\"],\"add\":[\"DAC_OVERRIDE\"]}");
     assertThat(operator.at("/securityContext/runAsUser").isMissingNode()).isTrue();
     assertThat(pod.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
+  }
+
+  @Test
+  void hostWithStrictRulesCanDoWithoutTheExtras() {
+    // Given
+    Map<String, Object> values =
+        Map.of(
+            "etcd.certificates.anyOwner",
+            false,
+            "etcd.certificates.search",
+            false,
+            "etcd.recoveryFile",
+            false);
+
+    // When
+    JsonNode pod = Chart.podOf(Chart.render(values));
+
+    // Then
+    assertThat(pod.path("initContainers")).hasSize(1);
+    assertThat(capabilities(pod.at("/initContainers/0"))).isEqualTo("{\"drop\":[\"ALL\"]}");
+    assertThat(hostPaths(pod)).containsExactly("/etc/kubernetes/pki/etcd");
+  }
+
+  /** Talos can create folders only below these two. */
+  @Test
+  void foldersOfTheHostCanBeCreatedWithReadOnlyRoot() {
+    // When
+    JsonNode pod = Chart.podOf(Chart.render(Map.of()));
+
+    // Then
+    assertThat(hostPaths(pod))
+        .hasSize(4)
+        .allMatch(path -> path.matches("/(var/lib|etc/kubernetes)/.+"));
+  }
+
+  @Test
+  void namedFolderIsTheOnlyOneAndFilesMayHaveTheNodesName() {
+    // Given
+    Map<String, Object> values =
+        Map.of(
+            "etcd.certificates.hostPath", "/etc/ssl/etcd/ssl",
+            "etcd.certificates.key", "node-$(NODE_NAME)-key.pem");
+
+    // When
+    JsonNode sidecar = Chart.podOf(Chart.render(values)).at("/initContainers/0");
+
+    // Then: the kubelet replaces only variables that come earlier
+    assertThat(sidecar.at("/env/0/name").asText()).isEqualTo("NODE_NAME");
+    assertThat(Chart.environment(sidecar))
+        .containsEntry("FROM", "/host/etc/ssl/etcd/ssl")
+        .containsEntry("KEY", "node-$(NODE_NAME)-key.pem")
+        .doesNotContainKey("ALSO");
+    assertThat(sidecar.findValuesAsText("mountPath"))
+        .containsExactly("/host/etc/ssl/etcd/ssl", "/run/mainstay/etcd");
+  }
+
+  /** Like an upgrade with --reuse-values, which knows only the values of the old chart. */
+  @Test
+  void missingNewerValuesMeanTheirDefaults() {
+    // Given
+    Map<String, Object> values =
+        Map.of(
+            "etcd.certificates.anyOwner",
+            "null",
+            "etcd.certificates.search",
+            "null",
+            "etcd.recoveryFile",
+            "null");
+
+    // When
+    JsonNode pod = Chart.podOf(Chart.render(values));
+
+    // Then
+    assertThat(pod).isEqualTo(Chart.podOf(Chart.render(Map.of())));
   }
 
   @Test
@@ -159,6 +235,14 @@ class ChartOperatorTest {
     // Then
     assertThat(Chart.environment(pod.at("/containers/0")))
         .containsEntry("MAINSTAY_DATAPLANE_REPOSITORIES", "registry.example.com/dp");
+  }
+
+  private static String capabilities(JsonNode container) {
+    return container.at("/securityContext/capabilities").toString();
+  }
+
+  private static List<String> hostPaths(JsonNode pod) {
+    return pod.findValues("hostPath").stream().map(host -> host.path("path").asText()).toList();
   }
 
   private static List<String> mounts(JsonNode container) {

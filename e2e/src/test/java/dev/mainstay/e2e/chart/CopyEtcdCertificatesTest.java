@@ -18,11 +18,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the sidecar's script from the chart. The e2e tests the file ownership. */
 @Timeout(30)
 class CopyEtcdCertificatesTest {
   private static final Path SCRIPT = Chart.FOLDER.resolve("files/copy-etcd-certificates.sh");
+
+  private static final String KUBEADM = "etc/kubernetes/pki/etcd/";
+  private static final String RANCHER = "var/lib/rancher/%s/server/tls/etcd/";
 
   @TempDir Path host;
   @TempDir Path copies;
@@ -30,14 +35,21 @@ class CopyEtcdCertificatesTest {
 
   @BeforeEach
   void start() throws IOException {
+    start(KUBEADM, "healthcheck-client");
+  }
+
+  private void start(String from, String file) throws IOException {
     var builder = new ProcessBuilder("/bin/sh", SCRIPT.toString()).redirectErrorStream(true);
     builder.redirectOutput(host.resolve("log").toFile());
-    builder.environment().put("FROM", host.toString());
+    builder.environment().put("FROM", folder(from));
+    builder
+        .environment()
+        .put("ALSO", folder(RANCHER.formatted("k3s")) + " " + folder(RANCHER.formatted("rke2")));
     builder.environment().put("TO", copies.toString());
     builder.environment().put("INTERVAL", "0.1");
     builder.environment().put("CA", "ca.crt");
-    builder.environment().put("CERTIFICATE", "healthcheck-client.crt");
-    builder.environment().put("KEY", "healthcheck-client.key");
+    builder.environment().put("CERTIFICATE", file + ".crt");
+    builder.environment().put("KEY", file + ".key");
     script = builder.start();
   }
 
@@ -49,14 +61,60 @@ class CopyEtcdCertificatesTest {
   @Test
   void waitsForFilesAndLogsMissingOne() throws IOException {
     // Given
-    write("ca.crt", "ca-1");
+    write(KUBEADM + "ca.crt", "ca-1");
 
     // When
     await().untilAsserted(() -> assertThat(log()).contains("healthcheck-client.crt"));
 
     // Then
     assertThat(copies.resolve("ca.crt")).doesNotExist();
+    assertThat(copies.resolve("..problem"))
+        .content()
+        .endsWith("healthcheck-client.crt on this node: no such file or directory\n");
     assertThat(script.isAlive()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"k3s, K3S", "rke2, RKE2"})
+  void findsCertificatesOfAnotherDistributionThatAppearLater(String name, String layout)
+      throws IOException {
+    // Given
+    await().until(() -> Files.exists(copies.resolve("..problem")));
+
+    // When
+    for (String file : List.of("server-ca.crt", "client.crt", "client.key")) {
+      write(RANCHER.formatted(name) + file, file);
+    }
+
+    // Then
+    await().untilAsserted(() -> assertThat(copies.resolve("..problem")).doesNotExist());
+    assertThat(copied()).containsExactly("server-ca.crt", "client.crt", "client.key");
+    assertThat(copies.resolve("..layout")).hasContent(layout);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # folder in the values,                   file in the values, layout
+          etc/kubernetes/pki/etcd/,                 healthcheck-client, KUBEADM
+          etc/kubernetes/pki/etcd/,                 own,                OTHER
+          var/lib/rancher/k3s/server/tls/etcd/,     client,             K3S
+          var/lib/rancher/rke2/server/tls/etcd/,    client,             RKE2
+          data/k3s/server/tls/etcd/,                client,             OTHER
+          """)
+  void layoutOfNamedFilesFollowsFromTheirPlace(String folder, String file, String layout)
+      throws IOException, InterruptedException {
+    // Given
+    script.destroyForcibly().waitFor();
+    start(folder, file);
+
+    // When
+    writeAll(folder, file, "1");
+
+    // Then
+    await().untilAsserted(() -> assertThat(copied()).containsExactly("ca-1", "crt-1", "key-1"));
+    assertThat(copies.resolve("..layout")).hasContent(layout);
   }
 
   @Test
@@ -84,7 +142,7 @@ class CopyEtcdCertificatesTest {
     await().untilAsserted(() -> assertThat(copied()).contains("key-1"));
 
     // When
-    Files.delete(host.resolve("healthcheck-client.key"));
+    Files.delete(host.resolve(KUBEADM + "healthcheck-client.key"));
 
     // Then
     await()
@@ -107,9 +165,18 @@ class CopyEtcdCertificatesTest {
   }
 
   private void writeAll(String version) throws IOException {
-    write("ca.crt", "ca-" + version);
-    write("healthcheck-client.crt", "crt-" + version);
-    write("healthcheck-client.key", "key-" + version);
+    writeAll(KUBEADM, "healthcheck-client", version);
+  }
+
+  private void writeAll(String folder, String file, String version) throws IOException {
+    write(folder + "ca.crt", "ca-" + version);
+    write(folder + file + ".crt", "crt-" + version);
+    write(folder + file + ".key", "key-" + version);
+  }
+
+  /** Creates it, as the kubelet does. */
+  private String folder(String path) throws IOException {
+    return Files.createDirectories(host.resolve(path)).toString();
   }
 
   private void write(String name, String text) throws IOException {

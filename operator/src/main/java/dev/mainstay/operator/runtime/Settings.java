@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.etcd.client.TlsFiles;
+import dev.mainstay.operator.status.Layout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param stateDir where the last topology is kept for a restart without API server
  * @param etcdCertificates folder with ca.crt, client.crt and client.key
  * @param etcdSecrets folder with one folder for each Secret that the chart names
+ * @param etcdMetricsPort on which etcd serves its metrics without TLS
  */
 public record Settings(
     String pod,
@@ -35,7 +37,8 @@ public record Settings(
     int apiPort,
     Path stateDir,
     Path etcdCertificates,
-    Path etcdSecrets) {
+    Path etcdSecrets,
+    int etcdMetricsPort) {
 
   /**
    * Throws IllegalArgumentException with a message that names all missing and malformed variables.
@@ -57,7 +60,8 @@ public record Settings(
             reader.port("MAINSTAY_API_PORT", 6443),
             Path.of(env.getOrDefault("MAINSTAY_STATE_DIR", "/var/lib/mainstay")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_CERT_DIR", "/run/mainstay/etcd")),
-            Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")));
+            Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
+            reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381));
     reader.complain();
     return settings;
   }
@@ -74,6 +78,11 @@ public record Settings(
     return secret.isEmpty()
         ? TlsFiles.ofHost(etcdCertificates)
         : TlsFiles.ofSecret(etcdSecrets.resolve(secret), namespace, secret);
+  }
+
+  /** Whose certificates for etcd are on this node now. */
+  Layout layout() {
+    return TlsFiles.ofHost(etcdCertificates).layout();
   }
 
   private static final class Reader {

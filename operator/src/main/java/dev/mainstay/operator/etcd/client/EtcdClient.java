@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.client;
 
+import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,6 +74,11 @@ public interface EtcdClient extends AutoCloseable {
    * first one.
    */
   Optional<Instant> servedUntil(URI clientUrl);
+
+  /** Whose certificates this client uses now. OTHER unless they are a distribution's own. */
+  default Layout layout() {
+    return Layout.OTHER;
+  }
 
   /** Closes all connections. Later calls fail. */
   @Override

@@ -13,6 +13,7 @@ import dev.mainstay.operator.etcd.client.pb.RangeRequest;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
 import dev.mainstay.operator.etcd.client.pb.StatusRequest;
 import dev.mainstay.operator.etcd.client.pb.StatusResponse;
+import dev.mainstay.operator.status.Layout;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.MethodDescriptor;
@@ -96,6 +97,11 @@ public final class GrpcEtcdClient implements EtcdClient {
         warnOnce(String.valueOf(e.getMessage()));
       }
     }
+  }
+
+  @Override
+  public Layout layout() {
+    return files.layout();
   }
 
   /** Logs a message only once, because the files are read in every round. */

@@ -1,10 +1,12 @@
 package dev.mainstay.operator.etcd.client;
 
+import dev.mainstay.operator.status.Layout;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +20,8 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -37,6 +41,10 @@ public record TlsFiles(
     Path folder, String ca, String certificate, String key, String title, String remedy) {
   // Enough for 500 certificates, but not for a core dump.
   private static final long MAX_BYTES = 1 << 20;
+
+  // Notes of the sidecar. No key of a Secret can have such a name.
+  private static final String LAYOUT = "..layout";
+  private static final String PROBLEM = "..problem";
 
   /**
    * The files that the sidecar has copied: {@code ca.crt}, {@code client.crt} and {@code
@@ -94,10 +102,42 @@ public record TlsFiles(
       }
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (NoSuchFileException e) {
-      throw missing(name + " does not exist", e);
+      throw note(PROBLEM)
+          .map(problem -> notCopied(problem, e))
+          .orElseGet(() -> missing(name + " does not exist", e));
+    } catch (AccessDeniedException e) {
+      throw missing(name + " cannot be read: permission denied", e);
     } catch (IOException e) {
       throw missing(name + " cannot be read", e);
     }
+  }
+
+  /** Whose certificates the sidecar has copied. This can change while the operator runs. */
+  public Layout layout() {
+    String found = note(LAYOUT).orElse("");
+    return Stream.of(Layout.values())
+        .filter(layout -> layout.name().equals(found))
+        .findFirst()
+        .orElse(Layout.OTHER);
+  }
+
+  private Optional<String> note(String name) {
+    try {
+      return Optional.of(Files.readString(folder.resolve(name)).strip());
+    } catch (IOException e) {
+      return Optional.empty(); // the sidecar has nothing to say, or does not run
+    }
+  }
+
+  private static EtcdCallException notCopied(String problem, IOException cause) {
+    String remedy =
+        problem.endsWith("permission denied")
+            ? "Set the chart's value etcd.certificates.anyOwner to true. If it is, SELinux or"
+                + " AppArmor on that node refuses the container etcd-certificates."
+            : "Name the folder and the files in the chart's value etcd.certificates:"
+                + " docs/distributions.md.";
+    return new EtcdCallException(
+        Failure.CREDENTIALS_MISSING, "cannot read " + problem + ". " + remedy, cause);
   }
 
   /** The same certificates in the form that each of the two protocols needs. */

@@ -1,7 +1,9 @@
 package dev.mainstay.operator.etcd.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.status.Layout;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -9,6 +11,8 @@ import java.nio.file.Path;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The error messages for every mistake that users can make in a Secret. */
 class TlsFilesTest {
@@ -26,6 +30,38 @@ class TlsFilesTest {
 
     // When, Then
     assertRefused("Secret mainstay-system/etcd-client: ca.crt does not exist. ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # cause,                   remedy
+          permission denied,         etcd.certificates.anyOwner
+          no such file or directory, docs/distributions.md
+          """)
+  void errorTellsWhyTheSidecarCopiedNothing(String cause, String remedy) throws IOException {
+    // Given
+    String problem = "/etc/kubernetes/pki/etcd/ca.crt on cp-1: " + cause;
+    Files.writeString(mounts.resolve("..problem"), problem + "\n");
+
+    // When, Then
+    assertThatThrownBy(() -> TlsFiles.ofHost(mounts).read())
+        .hasMessageContainingAll(problem, remedy)
+        .hasMessageNotContaining("does not exist");
+  }
+
+  @Test
+  void layoutIsSeenWhenTheSidecarFindsItLater() throws IOException {
+    // Given
+    TlsFiles files = TlsFiles.ofHost(mounts);
+    assertThat(files.layout()).isEqualTo(Layout.OTHER);
+
+    // When
+    Files.writeString(mounts.resolve("..layout"), "K3S\n");
+
+    // Then
+    assertThat(files.layout()).isEqualTo(Layout.K3S);
   }
 
   @Test
