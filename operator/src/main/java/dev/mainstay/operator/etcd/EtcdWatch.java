@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.observe.ProbeTimes;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.Layout;
 import java.net.URI;
@@ -39,6 +40,8 @@ public record EtcdWatch(
     boolean paused,
     List<String> cordoned) {
   private static final int CLIENT_PORT = 2379;
+  private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
+  private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
 
   public EtcdWatch {
     cordoned = List.copyOf(cordoned);
@@ -50,7 +53,7 @@ public record EtcdWatch(
     External external =
         spec.topology() == EtcdTopologySpec.Topology.External ? spec.external() : null;
     List<Node> sorted = nodes.stream().sorted(Comparator.comparing(Node::name)).toList();
-    Predicate<Node> selector = selector(spec);
+    Predicate<Node> selector = selector(spec, nodes);
     List<Node> selected = sorted.stream().filter(selector).toList();
     Integer members = spec.expectations().members();
     var targets =
@@ -68,7 +71,8 @@ public record EtcdWatch(
             spec.expectations().requireZoneTolerance(),
             spec.expectations().allowEven(),
             facts(sorted.stream().filter(selector.negate())),
-            Layout.KUBEADM);
+            Layout.KUBEADM,
+            0);
     return new EtcdWatch(
         targets,
         external == null ? "" : external.secretRef().name(),
@@ -86,7 +90,7 @@ public record EtcdWatch(
     External external = topology.getSpec().external();
     Set<String> hosts = external == null ? Set.of() : zones(external.endpoints()).keySet();
     Predicate<Node> kept =
-        selector(topology.getSpec())
+        selector(topology.getSpec(), nodes)
             .or(node -> node.matches(Map.of()))
             .or(node -> !Collections.disjoint(hosts, node.addresses()));
     return of(topology, nodes.stream().filter(kept).toList());
@@ -117,11 +121,18 @@ public record EtcdWatch(
     return asked.isEmpty() == endpoints.isEmpty() && endpoints.containsAll(asked);
   }
 
-  private static Predicate<Node> selector(EtcdTopologySpec spec) {
+  private static Predicate<Node> selector(EtcdTopologySpec spec, List<Node> nodes) {
     if (spec.topology() == EtcdTopologySpec.Topology.External && spec.external() != null) {
       return node -> false;
     }
-    return node -> node.matches(spec.stacked().nodeLabels());
+    Map<String, String> labels = spec.stacked().nodeLabels();
+    // k3s and RKE2 can run etcd and the API server on different nodes. kubeadm, which leaves its
+    // label empty, cannot, so there a label for etcd is the user's own and says nothing.
+    boolean byRole =
+        labels.isEmpty()
+            && nodes.stream().anyMatch(node -> node.matches(ETCD_ROLE))
+            && nodes.stream().noneMatch(node -> node.matches(KUBEADM_ROLE));
+    return node -> node.matches(byRole ? ETCD_ROLE : labels);
   }
 
   private static List<NodeFact> facts(Stream<Node> nodes) {
@@ -131,6 +142,7 @@ public record EtcdWatch(
   private static Optional<NodeFact> fact(Node node) {
     return node.internalIp()
         .or(() -> node.addresses().stream().filter(a -> a.contains(":")).findFirst())
+        .or(() -> node.addresses().stream().findFirst())
         .map(
             a ->
                 new NodeFact(

@@ -45,6 +45,9 @@ public final class Labels {
   /** Label of every control-plane node. kubeadm leaves its value empty, k3s and RKE2 use "true". */
   public static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
+  /** k3s and RKE2 set it to "true" on the nodes that run a member of etcd. */
+  public static final String ETCD = "node-role.kubernetes.io/etcd";
+
   public static final String MAINSTAY = "mainstay";
 
   private Labels() {}

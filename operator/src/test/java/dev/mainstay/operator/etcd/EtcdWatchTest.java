@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads resources in the form in which users write them. */
 class EtcdWatchTest {
+  private static final Map<String, String> CONTROL_PLANE = Map.of(Labels.CONTROL_PLANE, "");
+
   @Test
   void stackedEtcdIsWatchedOnSelectedNodes() {
     // When
@@ -31,6 +37,91 @@ class EtcdWatchTest {
     assertThat(watch.cordoned()).containsExactly("cp-2");
     assertThat(watch.recommend()).isFalse();
     assertThat(watch.intervalSeconds()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # value of the control-plane label, label etcd on cp-1 and w-1, selected
+          '',                                 false,                      cp-1 cp-2
+          '',                                 true,                       cp-1 cp-2
+          true,                               false,                      cp-1 cp-2
+          true,                               true,                       cp-1 w-1
+          """)
+  void labelOfEtcdSelectsNodesExceptWithKubeadm(String value, boolean etcd, String selected) {
+    // Given
+    Map<String, String> member = etcd ? Map.of(Labels.ETCD, "true") : Map.of();
+    Map<String, String> server = Map.of(Labels.CONTROL_PLANE, value);
+    Map<String, String> both = new HashMap<>(member);
+    both.putAll(server);
+    List<Node> nodes = List.of(node("cp-1", both), node("cp-2", server), node("w-1", member));
+
+    // When
+    EtcdWatch watch = EtcdWatch.withoutWorkers(topology("topology: Stacked"), nodes);
+
+    // Then
+    assertThat(watch.targets().nodes())
+        .extracting(NodeFact::name)
+        .containsExactly(selected.split(" "));
+  }
+
+  @Test
+  void nodeWithoutIpv4IsWatchedAtItsIpv6Address() {
+    // Given
+    List<String> addresses = List.of("cp-1", "2001:db8::1");
+    var node = new Node("cp-1", CONTROL_PLANE, Optional.empty(), addresses, List.of(), false, true);
+
+    // When
+    EtcdWatch watch = EtcdWatch.of(topology("topology: Stacked"), List.of(node));
+
+    // Then
+    assertThat(watch.targets().nodes())
+        .extracting(NodeFact::address)
+        .containsExactly("2001:db8::1");
+  }
+
+  @Test
+  void fileOnDiskHasOnlyWorkersThatAreEndpoints() {
+    // Given
+    EtcdTopology topology =
+        topology(
+            """
+            topology: External
+              external: {endpoints: [{url: "https://192.0.2.4"}], secretRef: {name: etcd}}
+            """);
+    List<Node> nodes =
+        List.of(node("cp-1", CONTROL_PLANE), node("w-3", Map.of()), node("w-4", Map.of()));
+
+    // When
+    EtcdWatch stored = EtcdWatch.withoutWorkers(topology, nodes);
+
+    // Then
+    assertThat(stored.targets().otherNodes())
+        .extracting(NodeFact::name)
+        .containsExactly("cp-1", "w-4");
+    assertThat(EtcdWatch.of(topology, nodes).targets().otherNodes()).hasSize(3);
+  }
+
+  @Test
+  void fileOfOlderVersionIsRead() throws Exception {
+    // Given
+    String stored =
+        """
+        {"targets": {"topology": "main", "clientPort": 2379, "apiReachable": true,
+          "nodes": [{"name": "cp-1", "address": "192.0.2.1", "ready": true, "zone": ""}],
+          "minFaultTolerance": 1, "endpoints": [], "zones": {}, "expectedMembers": 0,
+          "requireZoneTolerance": false, "allowEven": false},
+         "secret": "", "intervalSeconds": 2, "recommend": false, "paused": false, "cordoned": []}
+        """;
+
+    // When
+    EtcdWatch read = new ObjectMapper().readValue(stored, EtcdWatch.class);
+
+    // Then
+    assertThat(read)
+        .isEqualTo(
+            EtcdWatch.of(topology("topology: Stacked"), List.of(node("cp-1", CONTROL_PLANE))));
   }
 
   @Test
@@ -109,18 +200,17 @@ class EtcdWatchTest {
   }
 
   private static List<Node> nodes() {
-    return List.of(node("cp-2", true, true), node("cp-1", true, false), node("w-1", false, false));
+    return List.of(
+        node("cp-2", CONTROL_PLANE, true), node("cp-1", CONTROL_PLANE), node("w-1", Map.of()));
   }
 
-  private static Node node(String name, boolean controlPlane, boolean cordoned) {
+  private static Node node(String name, Map<String, String> labels) {
+    return node(name, labels, false);
+  }
+
+  private static Node node(String name, Map<String, String> labels, boolean cordoned) {
     String address = "192.0.2." + name.charAt(name.length() - 1);
     return new Node(
-        name,
-        controlPlane ? Map.of("node-role.kubernetes.io/control-plane", "") : Map.of(),
-        Optional.of(address),
-        List.of(address),
-        List.of(),
-        cordoned,
-        true);
+        name, labels, Optional.of(address), List.of(address), List.of(), cordoned, true);
   }
 }

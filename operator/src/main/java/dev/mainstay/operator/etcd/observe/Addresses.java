@@ -13,16 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The addresses to ask in a round: the nodes or the endpoints, and the addresses in etcd's own
  * member list.
  *
  * <p>The member list alone would not be enough. It may contain only members that are gone, and then
- * no address would ever answer again.
+ * no address would ever answer again. The nodes alone would not be enough either, because etcd may
+ * listen on another address than the InternalIP. Then the member on this replica's own node tells
+ * the list on loopback.
  */
 final class Addresses {
   private static final int MAX = 32;
+  private static final List<String> LOOPBACK = List.of("127.0.0.1", "::1");
 
   private Addresses() {}
 
@@ -33,9 +37,11 @@ final class Addresses {
   static Map<String, URI> of(EtcdTargets targets, Membership known, List<Answer> last) {
     Map<String, URI> byHost = new LinkedHashMap<>();
     targets.endpoints().forEach(url -> put(byHost, hostOf(url), url));
-    for (NodeFact node : targets.nodes()) {
-      url(node.address(), targets.clientPort()).ifPresent(u -> put(byHost, node.address(), u));
-    }
+    Set<String> elsewhere = answeringElsewhere(targets, known, last);
+    Stream<String> nodes =
+        targets.nodes().stream().filter(n -> !elsewhere.contains(n.name())).map(NodeFact::address);
+    Stream.concat(nodes, loopback(targets, last).stream())
+        .forEach(host -> url(host, targets.clientPort()).ifPresent(u -> put(byHost, host, u)));
     // An endpoint is often the DNS name of an address in the member list. Such a member is asked
     // only once.
     Set<Long> covered =
@@ -54,6 +60,40 @@ final class Addresses {
       }
     }
     return byHost;
+  }
+
+  /**
+   * Names of the nodes whose member answered at an address from the member list, while nothing did
+   * at the node's own. Asking there again would delay every round if a firewall drops the packets.
+   */
+  private static Set<String> answeringElsewhere(
+      EtcdTargets targets, Membership known, List<Answer> last) {
+    List<Answer> heard = last.stream().filter(Addresses::fromNetwork).toList();
+    return known.members().stream()
+        .filter(member -> heard.stream().anyMatch(a -> a.memberId() == member.id()))
+        .flatMap(member -> Hosts.nodeOf(member, Set.of(), targets.nodes().stream()).stream())
+        .filter(node -> heard.stream().noneMatch(a -> a.host().equals(node.address())))
+        .map(NodeFact::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Asked only while no member of a stacked etcd answers anywhere else. */
+  private static List<String> loopback(EtcdTargets targets, List<Answer> last) {
+    if (targets.nodes().isEmpty()
+        || last.isEmpty()
+        || last.stream().anyMatch(Addresses::fromNetwork)) {
+      return List.of();
+    }
+    // If IPv6 comes first, k3s and RKE2 listen on ::1 and not on 127.0.0.1.
+    boolean ipv6 =
+        targets.nodes().stream()
+            .flatMap(n -> n.addresses().stream())
+            .anyMatch(a -> a.contains(":"));
+    return ipv6 ? LOOPBACK : LOOPBACK.subList(0, 1);
+  }
+
+  private static boolean fromNetwork(Answer answer) {
+    return answer.memberId() != 0 && !LOOPBACK.contains(answer.host());
   }
 
   private static void put(Map<String, URI> byHost, String host, URI url) {

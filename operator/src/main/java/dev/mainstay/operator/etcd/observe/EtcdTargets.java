@@ -25,6 +25,7 @@ import java.util.Map;
  * @param otherNodes the nodes that the resource does not select, which are all nodes with an
  *     external etcd; there may be thousands
  * @param layout which certificates the sidecar found; OTHER with an external etcd
+ * @param electionTimeoutSeconds of etcd; 0 if the resource does not say
  */
 public record EtcdTargets(
     String topology,
@@ -38,7 +39,11 @@ public record EtcdTargets(
     boolean requireZoneTolerance,
     boolean allowEven,
     List<NodeFact> otherNodes,
-    Layout layout) {
+    Layout layout,
+    int electionTimeoutSeconds) {
+  /** An election begins after up to two timeouts, and a split vote needs a second one. */
+  private static final int ELECTION_TIMEOUTS = 5;
+
   public EtcdTargets {
     nodes = List.copyOf(nodes);
     endpoints = List.copyOf(endpoints);
@@ -72,11 +77,24 @@ public record EtcdTargets(
         requireZoneTolerance,
         allowEven,
         List.of(),
-        endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER);
+        endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER,
+        0);
   }
 
-  Rules rules(Duration hold) {
+  /** {@code least}: the hold time that the interval of the probes needs. */
+  Rules rules(Duration least) {
+    Duration elections = electionTimeout().multipliedBy(ELECTION_TIMEOUTS);
+    Duration hold = elections.compareTo(least) > 0 ? elections : least;
     return new Rules(hold, minFaultTolerance, expectedMembers, requireZoneTolerance, allowEven);
+  }
+
+  /**
+   * etcd does not tell it. Its default, and that of kubeadm, is 1 s. k3s, RKE2 and kubespray set 5
+   * s, which is also the safe guess for a stacked etcd of unknown origin.
+   */
+  private Duration electionTimeout() {
+    int usual = endpoints.isEmpty() && layout != Layout.KUBEADM ? 5 : 1;
+    return Duration.ofSeconds(electionTimeoutSeconds == 0 ? usual : electionTimeoutSeconds);
   }
 
   /** A copy that says whether an API server can be reached now. */
@@ -98,6 +116,7 @@ public record EtcdTargets(
         requireZoneTolerance,
         allowEven,
         otherNodes,
-        endpoints.isEmpty() ? found : Layout.OTHER);
+        endpoints.isEmpty() ? found : Layout.OTHER,
+        electionTimeoutSeconds);
   }
 }

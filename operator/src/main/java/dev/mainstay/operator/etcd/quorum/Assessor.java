@@ -220,16 +220,21 @@ final class Assessor {
     if (member.learner()) {
       return Role.Learner;
     }
+    if (round.answers().stream().noneMatch(a -> a.status() != null)) {
+      return Role.Unknown; // only a status names the leader
+    }
     return newest != null && newest.leader() == member.id() ? Role.Leader : Role.Follower;
   }
 
   /**
    * Finds the answer by the member id that it contains. Only answers without an id are matched by
-   * address.
+   * address. The port may be closed on purpose at an address that the member does not advertise.
    */
   private @Nullable Answer answerOf(Member member) {
     Comparator<Answer> informative =
-        Comparator.comparing((Answer a) -> a.read() != null).thenComparing(a -> a.status() != null);
+        Comparator.comparing((Answer a) -> a.read() != null)
+            .thenComparing(a -> a.status() != null)
+            .thenComparing(a -> Hosts.advertises(member, a.host()));
     return round.answers().stream()
         .filter(a -> a.memberId() == member.id())
         .max(informative)
@@ -247,6 +252,13 @@ final class Assessor {
   }
 
   private boolean hostOf(Member member, Answer answer) {
+    // Loopback is asked to find the members. It leads to this replica's node, whichever member
+    // advertises it.
+    if (Hosts.isLoopback(answer.host())
+        && !round.nodes().isEmpty()
+        && round.nodes().stream().noneMatch(n -> n.address().equals(answer.host()))) {
+      return false;
+    }
     return Hosts.of(member).contains(answer.host())
         || round.nodes().stream()
             .anyMatch(n -> n.address().equals(answer.host()) && Hosts.namedAfter(member, n));

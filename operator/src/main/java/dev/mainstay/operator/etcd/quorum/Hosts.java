@@ -45,9 +45,7 @@ public final class Hosts {
   public static Optional<NodeFact> nodeOf(
       Member member, Set<String> answeredAt, Stream<NodeFact> nodes) {
     Set<String> hosts =
-        Stream.concat(of(member).stream(), answeredAt.stream())
-            .filter(host -> !isLoopback(host))
-            .collect(Collectors.toSet());
+        Stream.concat(of(member).stream(), answeredAt.stream()).collect(Collectors.toSet());
     Predicate<NodeFact> byAddress = node -> !Collections.disjoint(hosts, node.addresses());
     Predicate<NodeFact> byName = node -> namedAfter(member, node);
     return nodes
@@ -56,6 +54,11 @@ public final class Hosts {
             Comparator.comparing(byAddress::test)
                 .thenComparing(byName::test)
                 .thenComparing(node -> node.name().equals(member.name())));
+  }
+
+  /** Whether the member tells clients to use this host. */
+  static boolean advertises(Member member, String host) {
+    return member.clientUrls().stream().flatMap(url -> host(url).stream()).anyMatch(host::equals);
   }
 
   /** kubeadm gives a member the name of its node. k3s and RKE2 add eight random hex digits. */
