@@ -188,7 +188,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     }
 
     private EtcdTargets targets() {
-      return watch.targets().seenWith(apiReachable.getAsBoolean());
+      return watch.targets().seenWith(apiReachable.getAsBoolean(), client.layout());
     }
 
     /**
