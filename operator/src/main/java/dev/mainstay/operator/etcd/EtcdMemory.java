@@ -1,28 +1,38 @@
 package dev.mainstay.operator.etcd;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
+import dev.mainstay.operator.etcd.recovery.Recovery;
+import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the member lists of etcd and the changes of its state on disk. So a replica that restarts
- * while no API server answers knows which members to ask, and which changes it has to write later.
+ * while no API server answers knows which members to ask, which changes it has to write later, and
+ * which recovery plan somebody is following. It also leaves the recovery file for the sidecar.
  */
 public final class EtcdMemory {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMemory.class);
@@ -33,15 +43,18 @@ public final class EtcdMemory {
   private final Executor threads;
   private final Map<String, Kept> loaded;
   private final Map<String, Kept> latest = new TreeMap<>();
+  private volatile @Nullable RecoveryFile steps;
 
   /**
    * The members to ask, and the changes that may not be written to the resource yet.
    *
    * @param endpoints the endpoints of an external etcd at that time; empty for a stacked one
    */
-  public record Kept(Membership membership, List<StateChange> history, List<URI> endpoints) {
+  public record Kept(
+      Membership membership, List<StateChange> history, List<URI> endpoints, Recovery recovery) {
     public Kept {
       // Missing in the file of an older version.
+      recovery = recovery == null ? Recovery.NONE : recovery;
       endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
     }
   }
@@ -75,9 +88,10 @@ public final class EtcdMemory {
   }
 
   /** Called after every round on the prober's thread, so it must be quick. */
-  synchronized void observed(EtcdObservation seen, EtcdWatch watch) {
+  synchronized void observed(EtcdObservation seen, EtcdWatch watch, Recovery recovery) {
     TopologyView view = seen.view();
-    var now = new Kept(view.latest().membership(), view.history(), watch.targets().endpoints());
+    var now =
+        new Kept(view.latest().membership(), view.history(), watch.targets().endpoints(), recovery);
     Kept before = latest.get(seen.topology());
     if (!now.membership().members().isEmpty() && (before == null || !same(before, now))) {
       latest.put(seen.topology(), now);
@@ -86,28 +100,57 @@ public final class EtcdMemory {
     }
   }
 
+  /** Leaves the file for the sidecar, if it says something new. As quick as {@link #observed}. */
+  synchronized void offer(RecoveryFile next) {
+    RecoveryFile before = steps;
+    if (before == null || next.supersedes(before)) {
+      steps = next;
+      threads.execute(this::saveSteps);
+    }
+  }
+
   /** Compares everything except term and index, which grow all the time. */
   private static boolean same(Kept a, Kept b) {
     return a.membership().clusterId() == b.membership().clusterId()
         && a.membership().members().equals(b.membership().members())
         && a.history().equals(b.history())
-        && a.endpoints().equals(b.endpoints());
+        && a.endpoints().equals(b.endpoints())
+        && Objects.equals(a.recovery().plan(), b.recovery().plan())
+        && Objects.equals(a.recovery().replacedAt(), b.recovery().replacedAt());
   }
 
   private void save() {
     synchronized (file) {
-      Path fresh = file.resolveSibling("etcd.json.new");
       try {
-        Files.createDirectories(file.getParent());
-        json.writeValue(fresh.toFile(), content());
-        Files.move(
-            fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        replace(file, json.writeValueAsBytes(content()));
       } catch (IOException e) {
         LOG.atWarn()
             .addKeyValue("error", e.getMessage())
             .log("member list of etcd not kept on disk; a restart without API server forgets it");
       }
     }
+  }
+
+  private void saveSteps() {
+    synchronized (file) {
+      try {
+        replace(
+            file.resolveSibling("recovery.txt"),
+            Objects.requireNonNull(steps).text().getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        LOG.atWarn()
+            .addKeyValue("error", e.getMessage())
+            .log("recovery steps not written; the node keeps its older file");
+      }
+    }
+  }
+
+  /** The content reaches the disk before the name does, so a power loss leaves a whole file. */
+  private static void replace(Path target, byte[] content) throws IOException {
+    Path fresh = target.resolveSibling(target.getFileName() + ".new");
+    Files.createDirectories(target.getParent());
+    Files.write(fresh, content, CREATE, TRUNCATE_EXISTING, SYNC);
+    Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /**

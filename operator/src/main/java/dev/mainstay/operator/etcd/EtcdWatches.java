@@ -8,7 +8,8 @@ import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.etcd.recovery.RecoveryPlanner;
+import dev.mainstay.operator.etcd.recovery.Recovery;
+import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.report.EtcdMetrics;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.etcd.report.PageReporter;
@@ -163,6 +164,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     private final MeterRegistry metrics = new CompositeMeterRegistry().add(registry);
     private volatile EtcdWatch watch;
     private volatile ActionMemory actions = ActionMemory.NONE;
+    private volatile Recovery recovery = Recovery.NONE;
 
     Running(EtcdWatch first) {
       watch = first;
@@ -171,6 +173,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       factory = new StatusFactory(clock, nanos, staleAfter, addresses, observer, this::advise);
       reporter = new PageReporter(prober::latest, factory);
       prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
+      prober.listen(this::remember);
     }
 
     Running start() {
@@ -181,10 +184,29 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
           seen ->
               exclusions.observed(
                   seen.view().latest().nodes(), seen.answers(), watch.times().interval()));
-      prober.listen(seen -> memory.observed(seen, watch));
-      memory.take(watch).ifPresent(k -> prober.resume(k.membership(), k.history()));
+      memory.take(watch).ifPresent(this::resume);
       prober.start();
       return this;
+    }
+
+    private void resume(EtcdMemory.Kept kept) {
+      prober.resume(kept.membership(), kept.history());
+      recovery = kept.recovery();
+    }
+
+    /** A node has one recovery file. It is that of the oldest resource for a stacked etcd. */
+    private void remember(EtcdObservation seen) {
+      EtcdTargets targets = targets();
+      Recovery next = recovery.next(targets, seen.view(), pagePort);
+      recovery = next;
+      memory.observed(seen, watch, next);
+      Optional<Running> oldest =
+          running.values().stream()
+              .filter(r -> r.watch.targets().endpoints().isEmpty())
+              .findFirst();
+      if (oldest.filter(this::equals).isPresent()) {
+        RecoveryFile.of(observer, targets, seen.view(), next).ifPresent(memory::offer);
+      }
     }
 
     private EtcdTargets targets() {
@@ -199,7 +221,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       ActionMemory known = actions;
       return status.withAdvice(
           watch.recommend() ? ActionPlanner.plan(situation(seen, clock.instant()), known) : null,
-          RecoveryPlanner.plan(targets(), seen.view(), known.statuses(), pagePort).orElse(null));
+          recovery.published(targets(), seen.view()).orElse(null));
     }
 
     private Situation situation(EtcdObservation seen, Instant at) {

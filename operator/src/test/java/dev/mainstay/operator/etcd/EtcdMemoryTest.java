@@ -11,9 +11,12 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
+import dev.mainstay.operator.etcd.recovery.Recovery;
+import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +35,7 @@ class EtcdMemoryTest {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(10);
-    kept().observed(observation(sim.set(2, Fate.DOWN).rounds(10)), watch());
+    kept().observed(observation(sim.set(2, Fate.DOWN).rounds(10)), watch(), Recovery.NONE);
 
     // When
     EtcdMemory.Kept saved = kept().take(watch()).orElseThrow();
@@ -51,17 +54,61 @@ class EtcdMemoryTest {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     EtcdMemory kept = kept();
-    kept.observed(observation(sim.rounds(10)), watch());
+    kept.observed(observation(sim.rounds(10)), watch(), Recovery.NONE);
     Files.delete(folder.resolve("etcd.json"));
 
     // When
     for (int i = 0; i < 100; i++) {
       sim.applied.put(0, 100L + i);
-      kept.observed(observation(sim.rounds(1)), watch());
+      kept.observed(observation(sim.rounds(1)), watch(), Recovery.NONE);
     }
 
     // Then
     assertThat(folder.resolve("etcd.json")).doesNotExist();
+  }
+
+  @Test
+  void recoveryPlanIsKnownAfterRestart() {
+    // Given
+    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 2);
+    TopologyView lost = sim.rounds(20);
+    Recovery recovery = Recovery.NONE.next(watch().targets(), lost, 9430);
+    EtcdMemory memory = kept();
+    memory.observed(observation(lost), watch(), Recovery.NONE);
+
+    // When
+    memory.observed(observation(lost), watch(), recovery);
+
+    // Then
+    assertThat(recovery.plan()).isNotNull();
+    assertThat(kept().take(watch()).orElseThrow().recovery()).isEqualTo(recovery);
+  }
+
+  @Test
+  void fileOfVersionWithoutRecoveryIsRead() throws Exception {
+    // When
+    Files.writeString(
+        folder.resolve("etcd.json"), "{\"main\":{\"membership\":{\"members\":[]},\"history\":[]}}");
+
+    // Then
+    assertThat(kept().take(watch()).orElseThrow().recovery()).isEqualTo(Recovery.NONE);
+  }
+
+  @ParameterizedTest(name = "{0} after {1} hours: dated {2} hours later")
+  @CsvSource({"same, 23, 0", "same, 24, 24", "other, 1, 1"})
+  void recoveryFileIsWrittenAfterChangeAndOnceADay(String body, int hours, int dated) {
+    // Given
+    EtcdMemory memory = kept();
+    memory.offer(new RecoveryFile(SimulatedEtcd.START, "same"));
+
+    // When
+    memory.offer(new RecoveryFile(SimulatedEtcd.START.plus(Duration.ofHours(hours)), body));
+
+    // Then
+    assertThat(folder.resolve("recovery.txt"))
+        .content()
+        .startsWith("# " + SimulatedEtcd.START.plus(Duration.ofHours(dated)))
+        .endsWith(body);
   }
 
   @Test
@@ -84,7 +131,8 @@ class EtcdMemoryTest {
   })
   void knowledgeFromRemovedEndpointIsNotUsed(String then, String now, boolean used) {
     // Given
-    kept().observed(observation(SimulatedEtcd.withDown(3, 0).rounds(2)), watch(then));
+    kept()
+        .observed(observation(SimulatedEtcd.withDown(3, 0).rounds(2)), watch(then), Recovery.NONE);
 
     // When, Then
     assertThat(kept().take(watch(now)).isPresent()).isEqualTo(used);

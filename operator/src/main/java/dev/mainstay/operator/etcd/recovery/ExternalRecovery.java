@@ -1,68 +1,102 @@
 package dev.mainstay.operator.etcd.recovery;
 
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps for an etcd on its own machines. We do not know how etcd is started there. The steps
  * assume systemd and /var/lib/etcd, and say so.
  */
 final class ExternalRecovery {
-  private static final String RESTORED = "/var/lib/mainstay-restored";
-
   private ExternalRecovery() {}
 
-  static List<String> steps(
-      EtcdTargets targets, Finding candidate, String token, List<Finding> voters) {
-    String machine = candidate.title();
-    String etcdctl = Shell.etcdctl(targets, candidate).orElse("etcdctl");
-    List<Finding> others = voters.stream().filter(f -> !f.equals(candidate)).toList();
-    List<String> steps = new ArrayList<>();
+  static List<Step> steps(Peer survivor, List<Peer> others) {
+    String etcdctl =
+        "etcdctl"
+            + Shell.clientUrl(survivor.member())
+                .map(u -> " --endpoints=" + Shell.word(u))
+                .orElse("")
+            + Shell.SECRET_TLS;
+    List<Step> steps = new ArrayList<>();
     steps.add(
-        "Where the Secret's files ca.crt, tls.crt and tls.key are, save the data of "
-            + machine
-            + ", and copy the file to that machine: "
-            + etcdctl
-            + " snapshot save mainstay-recovery.db");
+        new Step(
+            "On the machine of every member, stop etcd for good. The commands take it as the"
+                + " systemd unit etcd. Leave a machine that is off switched off, or without its"
+                + " network until this is done there: two members with their old data make a"
+                + " second cluster.",
+            "systemctl disable --now etcd"));
+    steps.add(restore(survivor, others));
     steps.add(
-        "On the machine of every member, stop etcd and keep it from starting by itself; leave one"
-            + " that is off switched off, or without network until this is done there (the"
-            + " commands here take it as a systemd unit with the data in /var/lib/etcd; look up"
-            + " --data-dir where it differs): systemctl disable --now etcd");
-    steps.add(
-        "On "
-            + machine
-            + ", make a cluster of one out of it (this takes "
-            + Steps.ETCDUTL
-            + "): "
-            + Steps.restore(candidate, token, "mainstay-recovery.db", RESTORED));
-    steps.add(
-        "On "
-            + machine
-            + ", exchange the data: mv /var/lib/etcd /var/lib/etcd.lost && mv "
-            + RESTORED
-            + " /var/lib/etcd && chown -R --reference=/var/lib/etcd.lost /var/lib/etcd");
-    steps.add("On " + machine + ", start it: systemctl enable --now etcd");
-    steps.add("Check that it is alone and answers: " + etcdctl + " member list -w table");
-    for (Finding other : others) {
+        new Step(
+            "Where the Secret's files ca.crt, tls.crt and tls.key are, clear the alarms of the old"
+                + " cluster, and check that the new one answers.",
+            etcdctl + " alarm disarm\n" + etcdctl + " member list -w table"));
+    for (Peer other : others) {
+      // A voter that does not start would cost a cluster of one its quorum. A learner does not.
       steps.add(
-          "Bring "
-              + other.title()
-              + " back with empty data: "
-              + etcdctl
-              + " member add "
-              + Shell.word(other.title())
-              + " --peer-urls="
-              + Shell.word(Steps.peerUrl(other))
-              + "; on its machine move /var/lib/etcd away, set --initial-cluster to what the command"
-              + " printed and --initial-cluster-state=existing, and run: systemctl enable --now"
-              + " etcd. Wait until it takes part before the next one.");
+          new Step(
+              "Bring "
+                  + other.title()
+                  + " back as a learner. After this command, move the folder member out of its"
+                  + " data folder, set --initial-cluster to what the command printed and"
+                  + " --initial-cluster-state=existing, and run there: systemctl enable --now etcd",
+              "%s member add %s --learner --peer-urls=%s"
+                  .formatted(etcdctl, name(other), Shell.word(other.urls()))));
+      steps.add(
+          new Step(
+              "Make " + other.title() + " a voter. Repeat this until etcd accepts it.",
+              "%1$s member promote \"$(%1$s member list | grep 'true$' | cut -d, -f1)\""
+                  .formatted(etcdctl)));
     }
     steps.add(
-        "When all voters take part again, delete /var/lib/etcd.lost and every copy of"
-            + " mainstay-recovery.db: they hold all Secrets.");
+        Step.of(
+            "When all voters take part again, delete the old data: member.lost in the data folder"
+                + " of "
+                + survivor.title()
+                + ", and what you moved away on the others. It holds all Secrets."));
     return steps;
+  }
+
+  private static Step restore(Peer survivor, List<Peer> others) {
+    return Step.of(
+        "On "
+            + survivor.title()
+            + ", as root, make a cluster of one out of its data. Set ETCD_DATA_DIR first if"
+            + " --data-dir is not /var/lib/etcd. This needs "
+            + survivor.restoreTool()
+            + " of the member's version (3.5.10 or newer), and refuses while a member answers.",
+        Step.ANSWERS,
+        """
+        for at in %1$s; do
+          if answers "$at"; then refuse "etcd answers at $at."; fi
+        done
+        data=${ETCD_DATA_DIR:-/var/lib/etcd}
+        [ -f "$data/member/snap/db" ] || refuse "$data has no data of etcd. Set ETCD_DATA_DIR."
+        [ ! -e "$data/member.lost" ] || refuse "$data/member.lost shows that this was done before."
+        rm -rf "$data/restored"
+        %2$s snapshot restore "$data/member/snap/db" --data-dir="$data/restored" --name=%3$s \\
+          --initial-cluster=%4$s --initial-advertise-peer-urls=%5$s \\
+          --initial-cluster-token="mainstay-$(date +%%s)" %6$s
+        chown -R --reference="$data/member" "$data/restored"
+        mv "$data/member" "$data/member.lost"
+        mv "$data/restored/member" "$data/"; rm -r "$data/restored"
+        systemctl enable --now etcd
+        """
+            .formatted(
+                Step.peerPorts(Stream.concat(Stream.of(survivor), others.stream()).toList()),
+                survivor.restoreTool(),
+                name(survivor),
+                survivor.member().peerUrls().stream()
+                    .map(url -> name(survivor) + "=" + Shell.word(url))
+                    .collect(Collectors.joining(",")),
+                Shell.word(survivor.urls()),
+                String.join(" ", Procedure.RESTORE_FLAGS)));
+  }
+
+  private static String name(Peer peer) {
+    String name = peer.member().name();
+    return Shell.word(name.isEmpty() ? peer.title() : name);
   }
 }

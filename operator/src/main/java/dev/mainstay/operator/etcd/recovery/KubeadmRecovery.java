@@ -1,108 +1,266 @@
 package dev.mainstay.operator.etcd.recovery;
 
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
- * The steps for a stacked etcd that kubeadm has set up. It runs in static pods, so the steps need
- * no API server. The restore runs inside etcd's own container, so the node needs no additional
- * tool.
+ * The steps for a stacked etcd that kubeadm has set up. They need no API server, no etcd that
+ * serves and no virtual IP. etcd's tools run in etcd's image, which may have no shell.
+ *
+ * <p>Each step checks that it runs on the right node, and that the one before it has succeeded. So
+ * all of them can be pasted at once.
  */
 final class KubeadmRecovery {
-  private static final String ETCD = "crictl exec \"$(crictl ps -q --name '^etcd$')\" ";
-  private static final String SNAPSHOT = "/var/lib/etcd/mainstay-recovery.db";
-  private static final String RESTORED = "/var/lib/etcd/mainstay-restored";
-  private static final String PARKED = "/root/mainstay-stopped";
+  private static final String FOLDERS =
+      """
+      live=/etc/kubernetes/manifests parked=/etc/kubernetes/mainstay-stopped
+      """;
 
-  private KubeadmRecovery() {}
+  private static final String RUNNING =
+      """
+      running() { crictl ps -q --label io.kubernetes.pod.namespace=kube-system --name "^($1)\\$"; }
+      """;
 
-  static List<String> steps(
-      EtcdTargets targets,
-      Finding candidate,
-      String token,
-      List<Finding> voters,
-      List<Finding> out) {
-    String node = candidate.title();
-    String etcdctl = ETCD + "etcdctl" + Shell.loopback(targets) + Shell.KUBEADM_TLS;
-    List<Finding> others = voters.stream().filter(f -> !f.equals(candidate)).toList();
-    List<Finding> running = others.stream().filter(f -> !out.contains(f)).toList();
-    List<String> steps = new ArrayList<>();
-    if (!out.isEmpty()) {
-      steps.add(
-          "Keep etcd from starting with its old data on the lost machines ("
-              + Steps.titles(out)
-              + "): leave them off; before one is switched on for its step below, move"
-              + " etc/kubernetes/manifests/etcd.yaml away on its disk, from a rescue system. On one"
-              + " that runs: mkdir -p "
-              + PARKED
-              + " && mv /etc/kubernetes/manifests/etcd.yaml "
-              + PARKED
-              + "/");
-    }
-    steps.add("On " + node + ", as root, save its data: " + etcdctl + " snapshot save " + SNAPSHOT);
+  /** Finds the data on the host. After an earlier restore it is often not where kubeadm put it. */
+  private static final String FIND_DATA =
+      """
+      volume() { grep -B2 'name: etcd-data$' $yaml | sed -n "s/^[ -]*$1: //p"; }
+      data=$(flag data-dir); data=$(volume path)${data#"$(volume mountPath)"}
+      [ -d "$data" ] && [ -z "$(flag wal-dir)" ] || refuse "$yaml has unusual data folders."
+      """;
+
+  private static final String PARK =
+      """
+      mkdir -p $parked; echo "$data" >$parked/data; rm -rf "$data/restored"
+      for f in etcd kube-apiserver; do [ ! -e $live/$f.yaml ] || mv $live/$f.yaml $parked/; done
+      sync; ids=$(running 'etcd|kube-apiserver')
+      for id in $ids; do crictl stop -t 30 "$id"; done
+      """;
+
+  private static final String SET_ASIDE =
+      """
+      [ ! -e "$data/member" ] || mv "$data/member" "$data/member.lost-$(date +%s)"
+      """;
+
+  private static final String START =
+      """
+      sync; mv $parked/etcd.yaml $parked/kube-apiserver.yaml $live/
+      """;
+
+  private final Peer survivor;
+  private final List<Peer> others;
+  private final String etcdctl;
+
+  private KubeadmRecovery(int clientPort, Peer survivor, List<Peer> others) {
+    this.survivor = survivor;
+    this.others = others;
+    this.etcdctl =
+        RUNNING
+            + """
+            ctl() { crictl exec "$(running etcd)" etcdctl --endpoints=https://127.0.0.1:%s \\
+             %s "$@"; }
+            works() { ctl member list >/dev/null 2>&1; }
+            """
+                .formatted(clientPort, Shell.KUBEADM_TLS);
+  }
+
+  static List<Step> steps(int clientPort, Peer survivor, List<Peer> others) {
+    var plan = new KubeadmRecovery(clientPort, survivor, others);
+    List<Step> steps =
+        new ArrayList<>(
+            List.of(plan.stopOthers(), plan.stop(), plan.restore(), plan.start(), plan.empty()));
+    others.forEach(other -> steps.add(plan.add(other)));
+    steps.add(plan.reinstalled());
     steps.add(
-        "On "
-            + node
-            + ", make a cluster of one out of it (this takes "
-            + Steps.ETCDUTL
-            + "; where etcd's image holds none, run the same on the node with one of etcd's"
-            + " releases): "
-            + ETCD
-            + Steps.restore(candidate, token, SNAPSHOT, RESTORED));
-    steps.add(
-        "On "
-            + node
-            + (running.isEmpty() ? "" : " and on " + Steps.titles(running))
-            + ", stop etcd and the API server: mkdir -p "
-            + PARKED
-            + " && mv /etc/kubernetes/manifests/etcd.yaml"
-            + " /etc/kubernetes/manifests/kube-apiserver.yaml "
-            + PARKED
-            + "/");
-    steps.add(
-        "There, wait until this prints nothing: crictl ps -q --name '^(etcd|kube-apiserver)$'");
-    steps.add(
-        "On "
-            + node
-            + ", exchange the data: mv /var/lib/etcd/member /var/lib/etcd/member.lost && mv "
-            + RESTORED
-            + "/member /var/lib/etcd/member");
-    steps.add(
-        "On " + node + ", start both again: mv " + PARKED + "/*.yaml /etc/kubernetes/manifests/");
-    steps.add(
-        "On "
-            + node
-            + ", check that it is alone and answers: "
-            + etcdctl
-            + " member list -w table");
-    for (Finding other : others) {
-      steps.add(rejoin(other, node));
-    }
-    steps.add(
-        "When all voters take part again, delete on "
-            + node
-            + ": rm -r /var/lib/etcd/member.lost "
-            + RESTORED
-            + " "
-            + SNAPSHOT);
+        Step.of(
+            "When all voters take part again, delete member.lost-* in etcd's data folder on each"
+                + " node. It holds all Secrets."));
     return steps;
   }
 
-  private static String rejoin(Finding other, String node) {
-    String name = Shell.word(other.title());
-    return "Bring "
-        + other.title()
-        + " back with empty data: kubectl delete node "
-        + name
-        + " --ignore-not-found; on "
-        + other.title()
-        + ": kubeadm reset -f && rm -rf /var/lib/etcd/member; on "
-        + node
-        + ": kubeadm token create --print-join-command --certificate-key \"$(kubeadm init phase"
-        + " upload-certs --upload-certs | tail -n 1)\"; run what it prints on "
-        + other.title()
-        + ". Wait until it takes part before the next one.";
+  private Step stopOthers() {
+    return Step.of(
+        Procedure.STOP_OTHERS,
+        anyManifest(others, "the other nodes"),
+        withoutQuorum(),
+        FIND_DATA,
+        "systemctl stop kubelet\n",
+        PARK);
+  }
+
+  private Step stop() {
+    return Step.of(
+        on("stop etcd and the API server. This refuses while another node answers."),
+        anyManifest(List.of(survivor), survivor.title()),
+        Step.alone(others),
+        withoutQuorum(),
+        FIND_DATA,
+        PARK);
+  }
+
+  /** A static pod is the one way to run an image that needs nothing but the kubelet. */
+  private Step restore() {
+    return Step.of(
+        on("make a cluster of one out of a copy of its data."),
+        parkedManifest(List.of(survivor), survivor.title()),
+        """
+        pod=mainstay-restore-$(date +%%s) name=$(flag name) url=$(flag initial-advertise-peer-urls)
+        rm -rf "$data/restoring" "$data/restored"
+        cat >$parked/$pod.yaml <<END
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: $pod, namespace: kube-system}
+        spec:
+          hostNetwork: true
+          restartPolicy: Never
+          volumes: [{name: data, hostPath: {path: "$data"}}]
+          containers:
+          - name: $pod
+            image: $(sed -n 's/^ *image: //p' $yaml)
+            imagePullPolicy: IfNotPresent
+            volumeMounts: [{name: data, mountPath: /data}]
+            command: [%s, snapshot, restore, /data/member/snap/db, --data-dir=/data/restoring,
+              "--name=$name", "--initial-cluster=$name=$url", "--initial-advertise-peer-urls=$url",
+              --initial-cluster-token=$pod, %s]
+        END
+        trap 'rm -f $live/$pod.yaml' EXIT; mv $parked/$pod.yaml $live/
+        for _ in $(seq 300); do
+          id=$(crictl ps -aq --state exited --name $pod); [ -z "$id" ] || break; sleep 2
+        done
+        [ -n "$id" ] || refuse "the pod $pod has not ended in 10 minutes. Read the kubelet's log."
+        crictl inspect "$id" | grep -q '"exitCode": 0' || { crictl logs "$id"; refuse "the restore failed."; }
+        chown -R --reference="$data/member" "$data/restoring"
+        mv "$data/restoring" "$data/restored"
+        """
+            .formatted(survivor.restoreTool(), String.join(", ", Procedure.RESTORE_FLAGS)));
+  }
+
+  /** The copy has the alarms of the old members, which would keep the new cluster from writing. */
+  private Step start() {
+    return Step.of(
+        on(
+            "start with the copy. Before this step you can still go back: move the files *.yaml"
+                + " from /etc/kubernetes/mainstay-stopped to /etc/kubernetes/manifests on each"
+                + " node, and start its kubelet."),
+        parkedManifest(List.of(survivor), survivor.title()),
+        "[ -d \"$data/restored/member\" ] || refuse \"the step before has not succeeded.\"\n",
+        Step.alone(others),
+        SET_ASIDE,
+        "mv \"$data/restored/member\" \"$data/\"; rm -r \"$data/restored\"\n",
+        START,
+        etcdctl,
+        """
+        for _ in $(seq 60); do if works; then break; fi; sleep 2; done
+        ctl alarm disarm
+        ctl member list -w table
+        """);
+  }
+
+  /**
+   * The node keeps its certificates, its manifests and its Node, and so its name and address. A
+   * join with kubeadm would need the virtual IP. etcd wants to be told exactly the members of the
+   * cluster, which are those that answer.
+   */
+  private Step empty() {
+    return Step.of(
+        Procedure.RETURN
+            + " Then start it with empty data, as root on that node, and go on with its step below.",
+        parkedManifest(others, "the other nodes"),
+        Step.ANSWERS,
+        """
+        answers %s || refuse "etcd on %s does not answer."
+        own=$(flag initial-advertise-peer-urls) n=0; cluster=$(flag name)=$own
+        for url in %s; do
+          at=$(echo "${url#*//}" | sed 's|:\\([0-9]*\\)$|/\\1|; s/[][]//g') n=$((n + 1))
+          if [ "$url" != "$own" ] && answers "$at"; then cluster=$cluster,peer$n=$url; fi
+        done
+        sed -i -e '/--initial-cluster-state=/d' \\
+          -e "s|^\\(.*--initial-cluster\\)=.*|\\1=$cluster\\n\\1-state=existing|" $yaml
+        """
+            .formatted(
+                Step.peerPorts(List.of(survivor)),
+                survivor.title(),
+                Shell.word(survivor.urls()) + " " + urls(others, " ")),
+        SET_ASIDE,
+        START,
+        "systemctl start kubelet\n");
+  }
+
+  /** A voter that does not start would cost a cluster of one its quorum. A learner does not. */
+  private Step add(Peer other) {
+    return Step.of(
+        on("add " + other.title() + " as a learner, and make it a voter when it has the data."),
+        etcdctl,
+        Step.ANSWERS,
+        """
+        works || refuse "etcd has no quorum here."
+        url=%1$s
+        listed() { ctl member list | grep -F " $url,"; }
+        if listed | grep -q 'false$'; then echo "%2$s is a voter."; exit; fi
+        answers %3$s/10250 || refuse "the kubelet of %2$s does not answer. Start it with empty data first."
+        for _ in $(seq 120); do
+          id=$(listed | cut -d, -f1)
+          if [ -z "$id" ]; then ctl member add %4$s --learner --peer-urls="$url" || true
+          elif ctl member promote "$id" 2>/dev/null; then exit; fi
+          sleep 5
+        done
+        ctl member remove "$id"
+        refuse "%2$s has not caught up in 10 minutes. Read its log with crictl, stop it, and empty it again."
+        """
+            .formatted(
+                Shell.word(other.urls()), other.title(), other.host(), Shell.word(other.title())));
+  }
+
+  private Step reinstalled() {
+    return Step.of(
+        "A node that has lost its disk joins with kubeadm instead, once the cluster's endpoint"
+            + " answers again. On "
+            + survivor.title()
+            + " run: kubeadm token create --print-join-command --certificate-key \"$(kubeadm init"
+            + " phase upload-certs --upload-certs | tail -n 1)\". Run what it prints on that node,"
+            + " with its old name and address: "
+            + others.stream()
+                .map(
+                    p ->
+                        "--node-name=%s --apiserver-advertise-address=%s"
+                            .formatted(p.title(), p.host()))
+                .collect(Collectors.joining(" or ")));
+  }
+
+  private String withoutQuorum() {
+    return etcdctl + "if works; then refuse \"etcd has a quorum here.\"; fi\n";
+  }
+
+  private String on(String action) {
+    return "On " + survivor.title() + ", as root, " + action;
+  }
+
+  private static String anyManifest(List<Peer> owners, String where) {
+    return FOLDERS
+        + "yaml=$live/etcd.yaml; [ -e $yaml ] || yaml=$parked/etcd.yaml\n"
+        + belongsTo(owners, where);
+  }
+
+  private static String parkedManifest(List<Peer> owners, String where) {
+    return FOLDERS
+        + """
+        yaml=$parked/etcd.yaml
+        [ -e $yaml ] && [ ! -e $live/etcd.yaml ] || refuse "the step that stops etcd has not run here."
+        data=$(cat $parked/data)
+        """
+        + belongsTo(owners, where);
+  }
+
+  private static String belongsTo(List<Peer> owners, String where) {
+    return """
+    flag() { sed -n "s/^ *- --$1=//p" $yaml; }
+    case $(flag initial-advertise-peer-urls) in %s) ;; *) refuse "this step is for %s." ;; esac
+    """
+        .formatted(urls(owners, "|"), where);
+  }
+
+  private static String urls(List<Peer> peers, String separator) {
+    return peers.stream().map(p -> Shell.word(p.urls())).collect(Collectors.joining(separator));
   }
 }

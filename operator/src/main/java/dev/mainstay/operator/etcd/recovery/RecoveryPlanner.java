@@ -1,88 +1,154 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
-import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.recovery.Peer.Position;
 import dev.mainstay.operator.status.Excerpt;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/**
- * Writes a recovery plan while the quorum is lost. The plan names the member with the newest data.
- */
-public final class RecoveryPlanner {
+/** Writes the plan for a lost quorum. It names the member with the newest data. */
+final class RecoveryPlanner {
   // The largest integer that is exact in JSON.
   private static final long MAX_NUMBER = 9007199254740991L;
 
+  // The limits of the schema. Beyond them the API server would refuse the whole status.
+  private static final int MAX_STEPS = 32;
   private static final int MAX_STEP = 2048;
-  private static final String CUT = " ... cut: do not run this step, names are too long";
+  private static final String CUT = " ... cut: names are too long";
+
+  /**
+   * A restore keeps the applied entries. The term in a status is no help: it is the current one,
+   * which grows with every election that a member loses.
+   */
+  private static final Comparator<Peer> NEWEST =
+      Comparator.comparing((Peer p) -> position(p).applied(), Long::compareUnsigned)
+          .thenComparing(p -> p.member().id(), (a, b) -> Long.compareUnsigned(b, a));
 
   private RecoveryPlanner() {}
 
-  /**
-   * Returns a plan if the published state is QuorumLost, and otherwise empty. Pure.
-   *
-   * @param statuses the last status of each member that has ever answered, by id
-   * @param pagePort port of the operator's pages on each node
-   */
-  public static Optional<RecoveryPlan> plan(
-      EtcdTargets targets, TopologyView view, Map<Long, MemberStatus> statuses, int pagePort) {
-    if (view.state() != State.QuorumLost || view.quorum().isEmpty()) {
-      return Optional.empty();
-    }
-    List<Finding> voters = view.findings().stream().filter(f -> !f.member().learner()).toList();
-    List<Finding> alive = voters.stream().filter(RecoveryPlanner::answers).toList();
-    // Raft uses the same order in elections. So this member has every entry that any other
-    // answering member has.
-    Comparator<MemberStatus> newest =
-        Comparator.comparing(MemberStatus::term, Long::compareUnsigned)
-            .thenComparing(MemberStatus::raftIndex, Long::compareUnsigned)
-            .thenComparing(
-                Comparator.comparing(MemberStatus::memberId, Long::compareUnsigned).reversed());
-    Optional<MemberStatus> best =
-        alive.stream().map(f -> statuses.get(f.member().id())).filter(s -> s != null).max(newest);
-    Optional<Finding> candidate =
-        best.flatMap(s -> alive.stream().filter(f -> f.member().id() == s.memberId()).findFirst());
-    int missing = Math.max(1, view.quorum().get().required() - alive.size());
-    List<Finding> out = voters.stream().filter(f -> !answers(f)).toList();
-    String token = best.map(RecoveryPlanner::token).orElse("");
-    List<String> steps = new ArrayList<>();
+  static RecoveryPlan plan(EtcdTargets targets, TopologyView view, Roster roster, int pagePort) {
+    List<Long> answering =
+        view.findings().stream()
+            .filter(RecoveryPlanner::answers)
+            .map(f -> f.member().id())
+            .toList();
+    List<Peer> voters = roster.peers().stream().filter(p -> !p.member().learner()).toList();
+    List<Peer> out = voters.stream().filter(p -> !answering.contains(p.member().id())).toList();
+    List<Peer> usable = voters.stream().filter(p -> p.position() != null && !p.corrupt()).toList();
+    Optional<Peer> named = usable.stream().filter(p -> !out.contains(p)).max(NEWEST);
+    List<Step> steps = new ArrayList<>();
+    steps.add(save(voters.size(), pagePort));
     if (view.lossPrecision() != Precision.Proven) {
-      steps.add(Steps.compare(targets, pagePort));
+      steps.add(compare(targets, pagePort));
     }
-    steps.add(Steps.confirm(out, missing));
-    steps.addAll(
-        candidate
-            .map(
-                f ->
-                    targets.endpoints().isEmpty()
-                        ? KubeadmRecovery.steps(targets, f, token, voters, out)
-                        : ExternalRecovery.steps(targets, f, token, voters))
-            .orElse(Steps.WITHOUT_CANDIDATE));
-    return Optional.of(
-        new RecoveryPlan(
-            candidate.map(f -> Member.hex(f.member().id())).orElse(null),
-            candidate.map(Finding::title).orElse(null),
-            best.map(s -> number(s.term())).orElse(null),
-            best.map(s -> number(s.raftIndex())).orElse(null),
-            steps.stream().map(RecoveryPlanner::bounded).toList()));
+    steps.add(startMembers(out, Math.max(1, out.size() - (voters.size() - 1) / 2)));
+    // Only nodes have a file with their own steps.
+    Optional<Peer> source =
+        targets.endpoints().isEmpty() ? named : named.or(() -> usable.stream().max(NEWEST));
+    steps.add(choice(targets, view, roster, source));
+    source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer)));
+    return new RecoveryPlan(
+        named.map(p -> Member.hex(p.member().id())).orElse(null),
+        named.map(p -> Excerpt.cut(p.title(), 253)).orElse(null),
+        named.map(p -> number(position(p).term())).orElse(null),
+        named.map(p -> number(position(p).committed())).orElse(null),
+        steps.stream().limit(MAX_STEPS).map(RecoveryPlanner::bounded).toList());
   }
 
-  /**
-   * A cluster token that was never used before. etcd computes the ids from the URLs and the token.
-   * With the default token, a cluster that once started with this member alone would get its old id
-   * again, and lost members would join it.
-   */
-  private static String token(MemberStatus best) {
-    return "mainstay-" + Member.hex(best.clusterId()) + "-" + Long.toUnsignedString(best.term());
+  private static Step save(int voters, int pagePort) {
+    return new Step(
+        ("Save this plan, and do each step once. It stays the same until the old cluster has its"
+                + " quorum back, or %s voters take part in the new one.")
+            .formatted(voters),
+        "curl -s 127.0.0.1:" + pagePort + " >mainstay-plan.txt");
+  }
+
+  /** A plan that is carried out although the others have a quorum would create a second cluster. */
+  private static Step compare(EtcdTargets targets, int pagePort) {
+    return Step.of(
+        "Compare first: a node that is cut off sees exactly this while the others have a quorum,"
+            + " and a cluster made out of it would be a second one. Go on only if the pages of all "
+            + (targets.endpoints().isEmpty() ? "other " : "")
+            + "control-plane nodes say the same, and each one whose page cannot be read is shown to"
+            + " be switched off. On each: curl -s 127.0.0.1:"
+            + pagePort);
+  }
+
+  private static Step startMembers(List<Peer> out, int missing) {
+    return Step.of(
+        "Try the way that loses nothing: start etcd again on "
+            + missing
+            + " of the members that are out ("
+            + Peer.titles(out)
+            + "), with the data they have; then the quorum is back and no other step is needed."
+            + " Go on only if their machines or data cannot be recovered: the next steps give up"
+            + " what only they have, and none of them may ever be started again with its old data.");
+  }
+
+  /** Says whose data is used and what that loses, so that people can prefer a backup. */
+  private static Step choice(
+      EtcdTargets targets, TopologyView view, Roster roster, Optional<Peer> source) {
+    boolean stacked = targets.endpoints().isEmpty();
+    var text =
+        new StringBuilder(
+            source
+                .map(peer -> loss(peer, roster))
+                .orElse("No member with intact data answers, so none can be named."));
+    text.append(" Applied entries, as last seen: ")
+        .append(
+            roster.peers().stream().map(RecoveryPlanner::applied).collect(Collectors.joining(", ")))
+        .append('.');
+    if (view.latest().alarms().contains(new Alarm(Alarm.Kind.CORRUPT, 0))) {
+      text.append(" etcd reports corrupt data without naming the member, so prefer a backup.");
+    }
+    if (stacked) {
+      text.append(" Each node has the steps for its own data in ")
+          .append(RecoveryFile.PATH)
+          .append("; follow those of exactly one node.");
+    }
+    return Step.of(
+        text + " If no data is left or a backup is newer, restore that: " + Procedure.GUIDE);
+  }
+
+  private static String loss(Peer source, Roster roster) {
+    long highest =
+        roster.peers().stream()
+            .filter(p -> p.position() != null)
+            .map(p -> position(p).committed())
+            .reduce(position(source).applied(), (a, b) -> Long.compareUnsigned(a, b) < 0 ? b : a);
+    Instant tookPart = source.tookPart();
+    return ("The next steps use the data of %s, which %s. They lose the %s entries of the raft log"
+            + " that it is known to lack, and whatever the others accepted after they were last"
+            + " seen.")
+        .formatted(
+            source.title(),
+            tookPart == null
+                ? "was never seen to take part"
+                : "last took part at " + tookPart.truncatedTo(ChronoUnit.SECONDS),
+            Long.toUnsignedString(highest - position(source).applied()));
+  }
+
+  private static String applied(Peer peer) {
+    return peer.title()
+        + " "
+        + (peer.position() == null ? "unknown" : Long.toUnsignedString(position(peer).applied()))
+        + (peer.corrupt() ? " (corrupt)" : "");
+  }
+
+  private static Position position(Peer peer) {
+    return Objects.requireNonNull(peer.position());
   }
 
   private static boolean answers(Finding finding) {
@@ -92,12 +158,12 @@ public final class RecoveryPlanner {
     };
   }
 
-  /**
-   * Cuts a step to the limit of the schema. Otherwise the API server would refuse the whole status
-   * because of a few very long names.
-   */
-  private static String bounded(String step) {
-    return Excerpt.cut(step, MAX_STEP, CUT);
+  /** Half of a step's commands would be worse than none. */
+  private static String bounded(Step step) {
+    String whole = step.commands().isEmpty() ? step.text() : step.text() + "\n" + step.commands();
+    return whole.length() <= MAX_STEP
+        ? whole
+        : Excerpt.cut(step.text(), MAX_STEP - CUT.length()) + CUT;
   }
 
   private static long number(long unsigned) {

@@ -1,0 +1,55 @@
+package dev.mainstay.operator.etcd.recovery;
+
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import java.util.List;
+
+/** The steps that make a new cluster out of one member's data, for the plan and for the file. */
+final class Procedure {
+  /** The text of the step that comes first on every layout with nodes. */
+  static final String STOP_OTHERS =
+      "On each other node that runs, as root, stop etcd for good. Leave a node that is off"
+          + " switched off for now: two members with their old data make a second cluster.";
+
+  static final String RETURN =
+      "Bring back the other nodes, one at a time. Switch a node that is off on without its"
+          + " network, and connect it only after the step that stops etcd for good has run on its"
+          + " console.";
+
+  /** Clients must not see a revision go back, and must list again. */
+  static final List<String> RESTORE_FLAGS =
+      List.of("--skip-hash-check", "--bump-revision=1000000000", "--mark-compacted");
+
+  static final String GUIDE = "https://etcd.io/docs/latest/op-guide/recovery/";
+
+  private Procedure() {}
+
+  static List<Step> of(EtcdTargets targets, Roster roster, Peer survivor) {
+    List<Peer> others = roster.others(survivor);
+    if (others.isEmpty()) {
+      return by(
+          "This is the only member. If it does not start with its data, restore your newest"
+              + " backup.");
+    }
+    if (!roster.peers().stream().allMatch(Peer::plain)) {
+      return by("There are no commands, because a member has an unusual peer URL.");
+    }
+    if (!targets.endpoints().isEmpty()) {
+      return ExternalRecovery.steps(survivor, others);
+    }
+    return switch (targets.layout()) {
+      case KUBEADM -> KubeadmRecovery.steps(targets.clientPort(), survivor, others);
+      case K3S -> RancherRecovery.K3S.steps(survivor, others);
+      case RKE2 -> RancherRecovery.RKE2.steps(survivor, others);
+      case OTHER ->
+          by(
+              "There are no commands, because etcd was not set up by kubeadm, k3s or RKE2. Stop all"
+                  + " members, make a cluster of one from the data of "
+                  + survivor.title()
+                  + " as your distribution describes it, and add the others with empty data.");
+    };
+  }
+
+  private static List<Step> by(String advice) {
+    return List.of(Step.of(advice + " See " + GUIDE));
+  }
+}
