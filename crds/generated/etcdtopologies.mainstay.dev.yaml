@@ -167,6 +167,11 @@ spec:
                   intervalSeconds: 2
                 description: How often the members are asked.
                 properties:
+                  electionTimeoutSeconds:
+                    description: "etcd's election timeout. A worse state is published after five times as long at the earliest. Without it, 1 for kubeadm and an external etcd, and 5 for any other stacked etcd."
+                    maximum: 50.0
+                    minimum: 1.0
+                    type: integer
                   intervalSeconds:
                     default: 2
                     description: "Seconds from one round of probes to the next. A lost member is on the resource within 10 s at the default of 2, later with a longer interval."
@@ -186,7 +191,7 @@ spec:
                     minimum: 1.0
                     type: integer
                   nodeSelector:
-                    description: "Nodes that run a member. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value."
+                    description: "Nodes that run a member. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. With k3s and RKE2, those with the label node-role.kubernetes.io/etcd."
                     properties:
                       matchLabels:
                         additionalProperties:

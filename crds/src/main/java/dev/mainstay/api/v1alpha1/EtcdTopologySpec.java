@@ -71,13 +71,14 @@ public record EtcdTopologySpec(
           int clientPort,
       @JsonPropertyDescription(
               "Nodes that run a member. Without it, all nodes with the label"
-                  + " node-role.kubernetes.io/control-plane, whatever its value.")
+                  + " node-role.kubernetes.io/control-plane, whatever its value. With k3s and"
+                  + " RKE2, those with the label node-role.kubernetes.io/etcd.")
           @Nullable NodeSelector nodeSelector) {
     public Stacked {
       clientPort = clientPort == 0 ? 2379 : clientPort;
     }
 
-    /** Labels of the nodes that run a member. Empty means all control-plane nodes. */
+    /** Labels of the nodes that run a member. Empty means the default. */
     public Map<String, String> nodeLabels() {
       return NodeSelector.labels(nodeSelector);
     }
@@ -168,9 +169,22 @@ public record EtcdTopologySpec(
           @JsonPropertyDescription(
               "Seconds from one round of probes to the next. A lost member is on the resource"
                   + " within 10 s at the default of 2, later with a longer interval.")
-          int intervalSeconds) {
+          int intervalSeconds,
+      @Min(1)
+          @Max(50)
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @JsonPropertyDescription(
+              "etcd's election timeout. A worse state is published after five times as long at the"
+                  + " earliest. Without it, 1 for kubeadm and an external etcd, and 5 for any other"
+                  + " stacked etcd.")
+          @Nullable Integer electionTimeoutSeconds) {
     public Probe {
       intervalSeconds = intervalSeconds <= 0 ? 2 : intervalSeconds;
+    }
+
+    /** With the usual election timeout. */
+    public Probe(int intervalSeconds) {
+      this(intervalSeconds, null);
     }
   }
 

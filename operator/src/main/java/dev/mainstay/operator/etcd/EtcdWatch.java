@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -71,8 +72,8 @@ public record EtcdWatch(
             spec.expectations().requireZoneTolerance(),
             spec.expectations().allowEven(),
             facts(sorted.stream().filter(selector.negate())),
-            Layout.KUBEADM,
-            0);
+            Layout.OTHER,
+            Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0));
     return new EtcdWatch(
         targets,
         external == null ? "" : external.secretRef().name(),

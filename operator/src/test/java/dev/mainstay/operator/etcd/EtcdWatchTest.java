@@ -139,7 +139,7 @@ class EtcdWatchTest {
                 secretRef: {name: etcd-events}
               expectations: {members: 3}
               actions: {mode: Recommend}
-              probe: {intervalSeconds: 5}
+              probe: {intervalSeconds: 5, electionTimeoutSeconds: 4}
             """);
 
     // When
@@ -159,6 +159,7 @@ class EtcdWatchTest {
     assertThat(watch.targets().expectedMembers()).isEqualTo(3);
     assertThat(watch.recommend()).isTrue();
     assertThat(watch.intervalSeconds()).isEqualTo(5);
+    assertThat(watch.targets().electionTimeoutSeconds()).isEqualTo(4);
   }
 
   @Test
