@@ -63,10 +63,10 @@ conditions:
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ClusterUsesEndpoint"
-  status: "True"
-  reason: "NoOtherServerNamed"
-  message: "No ConfigMap of kubeadm was found, so nothing was checked. The settings\
-    \ of the pod network and the files on workers were not read: docs/existing-cluster.md."
+  status: "Unknown"
+  reason: "NotObserved"
+  message: "No ConfigMap of kubeadm was found, so nothing was checked. Let the other\
+    \ nodes use a virtual IP: docs/distributions.md."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ColdStartSafe"

@@ -47,6 +47,7 @@ import dev.mainstay.operator.kube.NotOnlyStatus;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -115,6 +116,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
    * @param pullSecrets names of the Secrets with which the images are pulled
    * @param nodes cache of the cluster's nodes, already filled
    * @param ca hash of the certificate authorities of the API servers, now
+   * @param layout whose certificates for etcd are on this node, now
    * @param namespace of the operands
    * @param apiPort on which the operator's replicas look for API servers
    * @param pagePort of the replicas' pages
@@ -130,6 +132,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       DataPlaneImages images,
       List<String> pullSecrets,
       Supplier<String> ca,
+      Supplier<Layout> layout,
       EndpointObserver observer,
       PeerTransitions peers,
       Surroundings surroundings,
@@ -151,7 +154,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
                 new ClusterFacts(on.client(), on.nanos()),
                 new FormerKubeVip(on.client(), on.clock()),
                 new NamedServers(on.client(), on.nanos()),
-                new Leases(on.client(), on.namespace(), on.clock())),
+                new Leases(on.client(), on.namespace(), on.clock()),
+                on.layout()),
             new Probes(on.observer(), on.peers(), on.surroundings()),
             allocations,
             on.clock());

@@ -128,7 +128,8 @@ final class DataPlane {
         seated,
         ca.get(),
         pullSecrets,
-        pagePort);
+        pagePort,
+        seen.cluster().layout());
   }
 
   /**

@@ -197,6 +197,7 @@ public final class Main {
             settings.images(),
             settings.pullSecrets(),
             new ClusterCa(client.getConfiguration().getCaCertFile()),
+            settings::layout,
             observer,
             peers,
             surroundings,

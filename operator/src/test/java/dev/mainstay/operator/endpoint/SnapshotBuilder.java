@@ -22,6 +22,7 @@ import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -62,6 +63,7 @@ public final class SnapshotBuilder {
   private List<Transition> moves = List.of();
   private List<String> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
+  private Layout layout = Layout.KUBEADM;
   private Set<String> served = Set.of();
   private DataPlanes planes = DataPlanes.NONE;
   private Set<String> missing = Set.of();
@@ -155,6 +157,12 @@ public final class SnapshotBuilder {
 
   public SnapshotBuilder serviceRanges(String... ranges) {
     serviceRanges = List.of(ranges);
+    return this;
+  }
+
+  /** Whose certificates for etcd the replica has found. */
+  public SnapshotBuilder layout(Layout found) {
+    layout = found;
     return this;
   }
 
@@ -306,7 +314,8 @@ public final class SnapshotBuilder {
             6443,
             serviceRanges,
             older,
-            servers),
+            servers,
+            layout),
         daemonSets,
         pods,
         Map.of(),

@@ -26,6 +26,7 @@ import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +58,13 @@ public final class Gatherer {
   private final Allocations allocations;
   private final Clock clock;
 
-  /** Sources that read single objects from the API server, because no cache contains them. */
+  /** Sources that read single objects or files, because no cache contains them. */
   public record ClusterSources(
-      ClusterFacts facts, FormerKubeVip kubeVip, NamedServers servers, Leases leases) {}
+      ClusterFacts facts,
+      FormerKubeVip kubeVip,
+      NamedServers servers,
+      Leases leases,
+      Supplier<Layout> layout) {}
 
   /** Probes of this replica and of the others. They observe nodes and network. */
   public record Probes(
@@ -146,7 +152,8 @@ public final class Gatherer {
             facts.apiPort(),
             facts.serviceRanges(),
             Precedence.older(endpoint, sources),
-            servers),
+            servers,
+            cluster.layout().get()),
         daemonSets,
         pods,
         refusals.of(daemonSets, pods, nodes),

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import dev.mainstay.operator.status.Layout;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param caHash hash of the certificate authorities that the load balancers trust
  * @param pullSecrets names of image pull secrets in that namespace
  * @param pagePort of the replicas' pages, where the agents learn which nodes are excluded
+ * @param layout of the nodes' files
  */
 public record ChildSettings(
     String endpoint,
@@ -37,7 +39,8 @@ public record ChildSettings(
     Set<String> seated,
     String caHash,
     List<String> pullSecrets,
-    int pagePort) {
+    int pagePort,
+    Layout layout) {
   public ChildSettings {
     nodeSelector = nodeSelector == null ? null : Map.copyOf(nodeSelector);
     seated = Set.copyOf(seated);
@@ -69,6 +72,7 @@ public record ChildSettings(
         nodes,
         caHash,
         pullSecrets,
-        pagePort);
+        pagePort,
+        layout);
   }
 }

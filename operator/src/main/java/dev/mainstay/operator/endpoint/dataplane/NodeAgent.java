@@ -43,13 +43,15 @@ public final class NodeAgent {
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
             .withInitContainers(kernel(settings).build())
             .withContainers(others)
-            .addToContainers(agent(settings).build())
             .withVolumes(
-                run(),
-                networkSettings(),
-                vipConfig(settings.endpoint()),
-                acceptedTokens(),
-                kubeletConfig());
+                run(), networkSettings(), vipConfig(settings.endpoint()), acceptedTokens());
+    ContainerBuilder agent = agent(settings);
+    // k3s and RKE2 have no such file, and would get an empty folder of its name.
+    if (!settings.layout().rancher()) {
+      pod.addToVolumes(kubeletConfig());
+      agent.addToVolumeMounts(readOnly("kubelet", "/host/kubelet.conf"));
+    }
+    pod.addToContainers(agent.build());
     return Operand.daemonSet(settings, Names.vip(settings.endpoint()), "vip", Map.of(), pod);
   }
 
@@ -82,8 +84,7 @@ public final class NodeAgent {
         .addToVolumeMounts(
             runMount(),
             readOnly("vip", "/etc/mainstay/vip"),
-            readOnly("token", "/etc/mainstay/token"),
-            readOnly("kubelet", "/host/kubelet.conf"))
+            readOnly("token", "/etc/mainstay/token"))
         // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
         // NET_BIND_SERVICE is for the port from which the load balancers take commands. SYS_NICE is
         // for the thread that has to notice the loss of an address before a backup takes over.

@@ -17,6 +17,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -84,13 +85,22 @@ public record Snapshot(
    * @param serviceRanges CIDRs of Services; empty if the cluster does not tell
    * @param older endpoints that win where this one wants the same, the oldest first
    * @param servers API servers that the cluster's own ConfigMaps name
+   * @param found whose certificates for etcd are on this replica's node
    */
   public record Cluster(
       List<Node> nodes,
       int apiPort,
       List<String> serviceRanges,
       List<Other> older,
-      List<NamedServer> servers) {}
+      List<NamedServer> servers,
+      Layout found) {
+
+    /** The distribution. With an external etcd, only its ConfigMap tells of kubeadm. */
+    public Layout layout() {
+      boolean kubeadm = servers.stream().anyMatch(s -> s.configMap().equals(NamedServer.KUBEADM));
+      return found == Layout.OTHER && kubeadm ? Layout.KUBEADM : found;
+    }
+  }
 
   /** Another endpoint. */
   public record Other(String name, ControlPlaneEndpointSpec spec) {}

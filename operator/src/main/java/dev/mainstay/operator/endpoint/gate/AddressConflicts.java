@@ -6,6 +6,7 @@ import dev.mainstay.operator.endpoint.observe.AddressProbe;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Hold;
@@ -36,12 +37,24 @@ public final class AddressConflicts {
             EndpointReason.NODE_USES_VIRTUAL_IP,
             ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet took it"
                     + " for the node's own. What runs goes on, nothing is changed until that ends."
-                    + " Start that kubelet with --node-ip=<the node's own address>; kubeadm keeps it"
-                    + " in KUBELET_KUBEADM_ARGS of /var/lib/kubelet/kubeadm-flags.env.")
-                .formatted(seen.name(), String.join(", ", nodes), field(seen, address)));
+                    + " Start that kubelet with --node-ip=<the node's own address>%s.")
+                .formatted(
+                    seen.name(),
+                    String.join(", ", nodes),
+                    field(seen, address),
+                    placeOfNodeIp(seen.cluster().layout())));
       }
     }
     return new Allow();
+  }
+
+  private static String placeOfNodeIp(Layout layout) {
+    return switch (layout) {
+      case KUBEADM ->
+          "; kubeadm keeps it in KUBELET_KUBEADM_ARGS of /var/lib/kubelet/kubeadm-flags.env";
+      case K3S, RKE2 -> "; on a server, set node-ip in " + layout.configuration();
+      case OTHER -> "";
+    };
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.ExcludedNodes;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.Collection;
@@ -44,6 +45,7 @@ final class BackendHealth {
               .formatted(String.join(", ", excluded), ExcludedNodes.ADVICE));
     }
     int up = seen.backendsUp();
+    Layout layout = seen.cluster().layout();
     String path = plan.spec().healthCheck().path();
     if (up == seen.backends()) {
       Set<String> holders = seen.holders().nodes();
@@ -51,7 +53,7 @@ final class BackendHealth {
           .filter(r -> holders.contains(r.getKey()) && r.getValue().backendsUp() < up)
           .findFirst()
           .map(r -> narrow(r.getKey(), r.getValue(), up))
-          .orElseGet(() -> allAnswer(reports.values(), path));
+          .orElseGet(() -> allAnswer(reports.values(), path, layout));
     }
     List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
     if (!forbidding.isEmpty() && forbidding.containsAll(seen.backendsDown())) {
@@ -65,6 +67,7 @@ final class BackendHealth {
           Truth.FALSE,
           refusing,
           path,
+          layout,
           "These load balancers send no token yet. Let the roll-out replace them");
     }
     return new Line(
@@ -74,7 +77,7 @@ final class BackendHealth {
             .formatted(up, seen.backends(), path, away(plan, Set.copyOf(seen.backendsDown()))));
   }
 
-  private static Line allAnswer(Collection<NodeReport> reports, String path) {
+  private static Line allAnswer(Collection<NodeReport> reports, String path, Layout layout) {
     List<String> unknown =
         reports.stream().flatMap(BackendHealth::readinessUnknown).distinct().sorted().toList();
     if (unknown.isEmpty()) {
@@ -84,6 +87,7 @@ final class BackendHealth {
         Truth.UNKNOWN,
         unknown,
         path,
+        layout,
         ("They get clients, but their readiness is unknown. If that lasts for two minutes, the token"
                 + " in the Secret %s is missing or refused. Delete that Secret in Mainstay's"
                 + " namespace, and let helm upgrade make it again")
@@ -102,14 +106,19 @@ final class BackendHealth {
   }
 
   private static Line anonymousAccessOff(
-      Truth truth, List<String> servers, String path, String remedy) {
+      Truth truth, List<String> servers, String path, Layout layout, String remedy) {
+    // Older versions of k3s do not start with an AuthenticationConfiguration that sets this.
+    String withoutToken =
+        layout.rancher()
+            ? "with anonymous-auth=true in kube-apiserver-arg of " + layout.configuration()
+            : "where anonymous.conditions of the AuthenticationConfiguration allows that path, or"
+                + " with --anonymous-auth=true";
     return new Line(
         truth,
         EndpointReason.ANONYMOUS_ACCESS_OFF,
         ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off. %s."
-                + " No token is needed where anonymous.conditions of the AuthenticationConfiguration"
-                + " allows that path, or with --anonymous-auth=true.")
-            .formatted(String.join(", ", servers), path, remedy));
+                + " No token is needed %s.")
+            .formatted(String.join(", ", servers), path, remedy, withoutToken));
   }
 
   private static Line forbidden(List<String> servers, String path) {

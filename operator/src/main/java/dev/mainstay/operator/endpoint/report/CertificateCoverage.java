@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.Collection;
@@ -21,7 +22,10 @@ final class CertificateCoverage {
    * @param served by node whose API server answered a handshake, the addresses in its certificate
    */
   static Line of(
-      Collection<String> virtualIPs, Set<String> nodes, Map<String, Set<String>> served) {
+      Collection<String> virtualIPs,
+      Set<String> nodes,
+      Map<String, Set<String>> served,
+      Layout layout) {
     Set<String> silent = new TreeSet<>(nodes);
     silent.removeAll(served.keySet());
     if (served.isEmpty()) {
@@ -50,14 +54,28 @@ final class CertificateCoverage {
     return new Line(
         Truth.FALSE,
         EndpointReason.ADDRESS_NOT_IN_CERTIFICATE,
-        ("The API server's certificate lacks virtual IP %s: clients that use it are refused by their"
-                + " own check. Once: kubectl -n kube-system get configmap kubeadm-config -o"
-                + " jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml; add %s to"
-                + " apiServer.certSANs in it; kubeadm init phase upload-config kubeadm --config"
-                + " kubeadm.yaml. Then with that file on each of these nodes, one after the other: mv"
-                + " /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root/ &&"
-                + " kubeadm init phase certs apiserver --config kubeadm.yaml. The API server reads the"
-                + " new certificate by itself within a minute.")
-            .formatted(String.join("; ", missing), String.join(", ", lacking.keySet())));
+        "The API server's certificate lacks virtual IP %s: clients that use it are refused by their own check. %s"
+            .formatted(
+                String.join("; ", missing), remedy(String.join(", ", lacking.keySet()), layout)));
+  }
+
+  private static String remedy(String addresses, Layout layout) {
+    return switch (layout) {
+      case KUBEADM ->
+          ("Once: kubectl -n kube-system get configmap kubeadm-config -o"
+                  + " jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml; add %s to"
+                  + " apiServer.certSANs in it; kubeadm init phase upload-config kubeadm --config"
+                  + " kubeadm.yaml. Then with that file on each of these nodes, one after the other: mv"
+                  + " /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root/ &&"
+                  + " kubeadm init phase certs apiserver --config kubeadm.yaml. The API server reads the"
+                  + " new certificate by itself within a minute.")
+              .formatted(addresses);
+      case K3S, RKE2 ->
+          "On each server, one after the other: add %s to tls-san in %s."
+              .formatted(addresses, layout.configuration());
+      case OTHER ->
+          "Add %s to the subject alternative names of that certificate: docs/distributions.md."
+              .formatted(addresses);
+    };
   }
 }

@@ -35,6 +35,11 @@ public final class ClusterUse {
       int apiPort,
       List<NamedServer> named,
       Map<String, Set<String>> resolved) {
+    if (named.isEmpty()) {
+      return Line.unknown(
+          "No ConfigMap of kubeadm was found, so nothing was checked. Let the other nodes use a"
+              + " virtual IP: docs/distributions.md.");
+    }
     List<String> others =
         named.stream()
             .filter(
@@ -98,12 +103,9 @@ public final class ClusterUse {
 
   /** The True message. Other places may still name one node. */
   private static String read(List<NamedServer> named, int port) {
-    return (named.isEmpty()
-            ? "No ConfigMap of kubeadm was found, so nothing was checked."
-            : "A virtual IP with port %d is the server in ConfigMap %s."
-                .formatted(
-                    port,
-                    named.stream().map(NamedServer::configMap).collect(Collectors.joining(", "))))
+    return "A virtual IP with port %d is the server in ConfigMap %s."
+            .formatted(
+                port, named.stream().map(NamedServer::configMap).collect(Collectors.joining(", ")))
         + " The settings of the pod network and the files on workers were not read: docs/existing-cluster.md.";
   }
 

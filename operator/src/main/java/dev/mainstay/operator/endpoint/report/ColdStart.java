@@ -27,6 +27,12 @@ public final class ColdStart {
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
   static Line of(Snapshot seen) {
+    if (seen.cluster().layout().rancher()) {
+      return new Line(
+          Truth.TRUE,
+          EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
+          "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
+    }
     List<String> virtualIps = new ArrayList<>(seen.addresses());
     seen.cluster().older().forEach(other -> virtualIps.addAll(other.spec().addresses()));
     return of(

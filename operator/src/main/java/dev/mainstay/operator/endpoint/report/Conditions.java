@@ -90,7 +90,10 @@ final class Conditions {
           set,
           CERTIFICATE_COVERS_ENDPOINT,
           CertificateCoverage.of(
-              seen.addresses(), seen.nodes().keySet(), seen.surroundings().certificates()));
+              seen.addresses(),
+              seen.nodes().keySet(),
+              seen.surroundings().certificates(),
+              seen.cluster().layout()));
     }
     put(
         set,

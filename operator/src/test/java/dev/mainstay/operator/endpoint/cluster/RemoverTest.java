@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.kube.KubeEventRecorder;
+import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -42,7 +43,8 @@ class RemoverTest {
             Set.of(),
             "",
             List.of(),
-            9430);
+            9430,
+            Layout.KUBEADM);
 
     // When: there is no API server, so any write would fail
     Config nowhere = new ConfigBuilder(Config.empty()).withMasterUrl("http://127.0.0.1:1").build();

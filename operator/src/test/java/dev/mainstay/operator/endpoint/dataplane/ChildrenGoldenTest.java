@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.keepalived.VipDaemonSet;
 import dev.mainstay.operator.golden.Golden;
 import dev.mainstay.operator.kube.ConfigHash;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cases: {@code src/test/resources/golden/children/{case}}. */
 class ChildrenGoldenTest {
@@ -32,7 +35,8 @@ class ChildrenGoldenTest {
           Set.of("cp-1", "cp-2"),
           "abcdef0123",
           List.of(),
-          9430);
+          9430,
+          Layout.KUBEADM);
 
   @Test
   void buildsTheOperandsOfOneEndpoint() throws IOException {
@@ -75,7 +79,8 @@ class ChildrenGoldenTest {
             Set.of(),
             "0123abcdef",
             List.of("pull"),
-            9430);
+            9430,
+            Layout.KUBEADM);
 
     // When
     DaemonSet lb = LbDaemonSet.of(settings, Twin.B, "mainstay-edge-lb-0123456789", "0123456789");
@@ -87,23 +92,20 @@ class ChildrenGoldenTest {
     golden.expectNoOtherFiles();
   }
 
+  @ParameterizedTest
+  @CsvSource({"KUBEADM, true", "OTHER, true", "K3S, false", "RKE2, false"})
+  void kubeletConfIsMountedOnlyWhereItMayExist(Layout layout, boolean mounted) {
+    // When
+    String vip = Serialization.asYaml(VipDaemonSet.of(withoutSelector(layout)));
+
+    // Then
+    assertThat(vip.contains("kubelet")).isEqualTo(mounted);
+  }
+
   @Test
   void withoutSelectorPodsRunOnAllControlPlaneNodes() {
     // Given
-    var settings =
-        new ChildSettings(
-            "main",
-            "mainstay-system",
-            0,
-            "mainstay/dataplane:dev",
-            "mainstay/dataplane:dev",
-            true,
-            8000,
-            Map.of(),
-            Set.of(),
-            "abcdef0123",
-            List.of(),
-            9430);
+    var settings = withoutSelector(Layout.KUBEADM);
 
     // When
     DaemonSet vip = VipDaemonSet.of(settings);
@@ -156,5 +158,22 @@ class ChildrenGoldenTest {
         .isEqualTo(ConfigHash.of(Serialization.asJson(set.getSpec().getTemplate())));
     assertThat(workload.daemonSet().getSpec().getTemplate().getMetadata().getAnnotations())
         .containsEntry(Labels.CONFIG_HASH, workload.templateHash());
+  }
+
+  private static ChildSettings withoutSelector(Layout layout) {
+    return new ChildSettings(
+        "main",
+        "mainstay-system",
+        0,
+        "mainstay/dataplane:dev",
+        "mainstay/dataplane:dev",
+        true,
+        8000,
+        Map.of(),
+        Set.of(),
+        "abcdef0123",
+        List.of(),
+        9430,
+        layout);
   }
 }

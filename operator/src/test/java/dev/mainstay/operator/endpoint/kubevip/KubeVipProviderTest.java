@@ -19,6 +19,7 @@ import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.golden.Golden;
 import dev.mainstay.operator.kube.ConfigHash;
+import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -45,7 +46,8 @@ class KubeVipProviderTest {
           Set.of(),
           "abcdef0123",
           List.of(),
-          9430);
+          9430,
+          Layout.KUBEADM);
 
   private final KubeVipProvider provider =
       new KubeVipProvider("kube-vip:v1.2.1", new Lease(15, 10, 2));

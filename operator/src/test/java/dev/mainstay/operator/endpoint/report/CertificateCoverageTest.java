@@ -2,12 +2,15 @@ package dev.mainstay.operator.endpoint.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CertificateCoverageTest {
   private static final List<String> VIPS = List.of("192.0.2.100", "192.0.2.101");
@@ -18,7 +21,10 @@ class CertificateCoverageTest {
     // When
     Line line =
         CertificateCoverage.of(
-            VIPS, NODES, Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")));
+            VIPS,
+            NODES,
+            Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")),
+            Layout.KUBEADM);
 
     // Then
     assertThat(line.truth()).isEqualTo(Truth.TRUE);
@@ -32,7 +38,8 @@ class CertificateCoverageTest {
         CertificateCoverage.of(
             VIPS,
             NODES,
-            Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")));
+            Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")),
+            Layout.KUBEADM);
 
     // Then
     assertThat(line.truth()).isEqualTo(Truth.FALSE);
@@ -45,9 +52,27 @@ class CertificateCoverageTest {
     assertThat(line.message().length()).isLessThan(2048);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          K3S   | tls-san in /etc/rancher/k3s/config.yaml, then systemctl restart k3s.
+          RKE2  | tls-san in /etc/rancher/rke2/config.yaml, then systemctl restart rke2-server.
+          OTHER | docs/distributions.md.
+          """)
+  void otherDistributionsGetTheirOwnCommandsOrNone(Layout layout, String remedy) {
+    // When
+    Line line = CertificateCoverage.of(VIPS, NODES, Map.of("cp-1", names("192.0.2.100")), layout);
+
+    // Then
+    assertThat(line.message()).endsWith(remedy).doesNotContain("kubeadm");
+  }
+
   @Test
   void conditionIsUnknownWithoutHandshake() {
-    assertThat(CertificateCoverage.of(VIPS, NODES, Map.of()).truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(CertificateCoverage.of(VIPS, NODES, Map.of(), Layout.KUBEADM).truth())
+        .isEqualTo(Truth.UNKNOWN);
   }
 
   private static Set<String> names(String... addresses) {

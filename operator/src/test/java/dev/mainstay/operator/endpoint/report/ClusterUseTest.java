@@ -44,12 +44,12 @@ class ClusterUseTest {
   }
 
   @Test
-  void conditionIsTrueWithoutKubeadmConfigMaps() {
+  void conditionIsUnknownWithoutKubeadmConfigMaps() {
     // When
     Line line = ClusterUse.of(ADDRESSES, 6443, 6443, List.of(), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.TRUE);
+    assertThat(line.truth()).isEqualTo(Truth.UNKNOWN);
     assertThat(line.message()).contains("nothing was checked");
   }
 

@@ -22,6 +22,7 @@ import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.ConfigHash;
+import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ final class ObservedCluster {
   private String wanted = "k";
   private ControlPlaneEndpointSpec spec = Specs.with("");
   private Map<String, Integer> checkCodes = Map.of();
+  private Layout layout = Layout.KUBEADM;
   private List<String> down = List.of();
   private List<String> others = List.of();
 
@@ -184,6 +186,11 @@ final class ObservedCluster {
     return this;
   }
 
+  ObservedCluster layout(Layout found) {
+    layout = found;
+    return this;
+  }
+
   /** No load balancer reaches the API servers of these nodes. */
   ObservedCluster apiDown(List<String> nodes) {
     down = nodes;
@@ -196,7 +203,7 @@ final class ObservedCluster {
   }
 
   ControlPlaneEndpointStatus after(ControlPlaneEndpointStatus before) {
-    var snapshot = new SnapshotBuilder(spec).status(before).clientPort(clientPort);
+    var snapshot = new SnapshotBuilder(spec).layout(layout).status(before).clientPort(clientPort);
     List<Backend> backends = new ArrayList<>();
     List<Candidate> candidates = new ArrayList<>();
     Map<String, String> keepalived = new HashMap<>();

@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ class LeaversTest {
         Set.of(seated),
         "",
         List.of(),
-        9430);
+        9430,
+        Layout.KUBEADM);
   }
 }

@@ -1,0 +1,71 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.gate.AddressConflicts;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Truth;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Conditions and refusals speak of the distribution that the nodes have. */
+class LayoutTextsTest {
+  private final SnapshotBuilder cluster = new SnapshotBuilder(Specs.with(""));
+
+  @ParameterizedTest
+  @CsvSource({"OTHER, KUBEADM", "K3S, K3S"})
+  void configMapTellsOfKubeadmIfTheCertificatesDoNot(Layout found, Layout layout) {
+    // When
+    Snapshot seen = cluster.layout(found).servers(new NamedServer(NamedServer.KUBEADM, "")).build();
+
+    // Then
+    assertThat(seen.cluster().layout()).isEqualTo(layout);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"K3S, TRUE", "RKE2, TRUE", "KUBEADM, UNKNOWN", "OTHER, UNKNOWN"})
+  void coldStartNeedsNoKubeletConfOnK3sAndRke2(Layout layout, Truth truth) {
+    // When
+    Snapshot seen = cluster.layout(layout).node("cp-1", "192.0.2.11", false).build();
+
+    // Then
+    assertThat(ColdStart.of(seen).truth()).isEqualTo(truth);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KUBEADM, kubeadm-flags.env",
+    "RKE2, /etc/rancher/rke2/config.yaml",
+    "OTHER, --node-ip"
+  })
+  void kubeletThatTookTheAddressIsCorrectedInTheDistributionsFile(Layout layout, String place) {
+    // Given
+    String address = Specs.with("").addresses().getFirst();
+    Snapshot seen = cluster.layout(layout).node("cp-1", address, false).served(address).build();
+
+    // When
+    String refusal = AddressConflicts.noKubeletTookOurs(seen).toString();
+
+    // Then
+    assertThat(refusal).contains(place);
+    assertThat(refusal.contains("kubeadm")).isEqualTo(layout == Layout.KUBEADM);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"K3S", "RKE2"})
+  void anonymousAccessIsAllowedWithTheDistributionsSetting(Layout layout) {
+    // When
+    var status = new ObservedCluster(1).layout(layout).checkCodes(Map.of("cp-1", 401)).status();
+
+    // Then
+    assertThat(String.valueOf(status.conditions()))
+        .contains("kube-apiserver-arg")
+        .doesNotContain("AuthenticationConfiguration");
+  }
+}
