@@ -27,6 +27,8 @@
   .bad { color: var(--bad); font-weight: 600; }
   .unknown { color: var(--unknown); }
   ol { list-style: none; margin: 0; padding: 0 0 0 1rem; border-left: 2px solid var(--line); }
+  .steps { list-style: decimal; padding-left: 2rem; border: 0; }
+  .steps pre { white-space: pre-wrap; overflow-wrap: anywhere; user-select: all; }
   li { margin: .5rem 0; }
   .bar { height: .4rem; min-width: 2px; background: var(--bad); border-radius: .2rem; }
   .bar.planned { background: var(--good); }
@@ -73,6 +75,14 @@
 @for(var etcd : view.etcd())
 <p><strong>${etcd.name()}</strong> <span class="${etcd.state().mark().style()}">${etcd.state().text()}</span>: ${etcd.summary()}</p>
 <p>More members that may fail now: <span class="${etcd.tolerance().mark().style()}">${etcd.tolerance().text()}</span></p>
+@if(etcd.spacePlan() != null)
+<p class="bad">${etcd.spacePlan().summary()}</p>
+<ol class="steps">
+@for(var step : etcd.spacePlan().steps())
+<li>${step.text()}@if(step.command() != null)<pre>${step.command()}</pre>@endif</li>
+@endfor
+</ol>
+@endif
 @endfor
 
 <h2>Last moves</h2>

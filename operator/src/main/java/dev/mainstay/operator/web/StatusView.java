@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.operator.endpoint.observe.NodeReport;
 import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the browser shows, in the order of the page. Pure.
@@ -74,8 +76,14 @@ public record StatusView(
       Fact etcd,
       Fact mayGoDown) {}
 
-  /** One etcd; {@code tolerance}: how many more members may fail. */
-  public record Etcd(String name, Fact state, String summary, Fact tolerance) {}
+  /**
+   * One etcd.
+   *
+   * @param tolerance how many more members may fail
+   * @param spacePlan the way out of a full database; null while none is needed
+   */
+  public record Etcd(
+      String name, Fact state, String summary, Fact tolerance, @Nullable SpacePlan spacePlan) {}
 
   /** {@code text}: the page for terminals. */
   public static StatusView of(
@@ -223,7 +231,8 @@ public record StatusView(
             + (report.stale() ? " This observation is too old." : ""),
         tolerance == null
             ? Fact.UNKNOWN
-            : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)));
+            : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
+        report.spacePlan());
   }
 
   private static Stream<MemberStatus> members(EtcdTopologyStatus status) {

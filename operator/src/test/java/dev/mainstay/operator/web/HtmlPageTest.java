@@ -14,6 +14,8 @@ import dev.mainstay.operator.endpoint.observe.NodeReport.Vrrp;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
+import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.golden.Golden;
 import dev.mainstay.operator.web.StatusView.Fact;
@@ -52,6 +54,22 @@ class HtmlPageTest {
     // Then
     golden.expect("holder-died.html", HtmlPage.of(view("cp-3")));
     golden.expectNoOtherFiles();
+  }
+
+  @Test
+  void planForFullDatabaseHasCommandsToCopy() throws IOException {
+    // Given
+    var plan =
+        new SpacePlan("It is full.", List.of(new Step("Read.", null), new Step("Run.", "a && b")));
+    var report =
+        new EtcdReport("main", "cp-3", null, null, false, etcd("main", ETCD).status(), plan);
+
+    // When
+    String html = HtmlPage.of(StatusView.of("", List.of(), List.of(report), NOW, ""));
+
+    // Then
+    assertThat(html)
+        .contains("It is full.", "<li>Read.</li>", "<li>Run.<pre>a &amp;&amp; b</pre></li>");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.status.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class EtcdPage {
       page.members(orEmpty(status.members()));
       page.troubles(status);
       page.advice(status);
+      page.space(report.spacePlan());
       page.history(orEmpty(status.history()));
     }
     return page.out.toString();
@@ -135,7 +137,7 @@ public final class EtcdPage {
   private void advice(EtcdTopologyStatus status) {
     RecoveryPlan plan = status.recoveryPlan();
     if (plan != null) {
-      line("RECOVERY" + (plan.member() == null ? "" : "  newest data: " + plan.member()));
+      line("RECOVERY" + (plan.member() == null ? "" : "  from the data of: " + plan.member()));
       int step = 1;
       for (String text : plan.steps()) {
         line("%2d. %s".formatted(step++, text));
@@ -157,6 +159,21 @@ public final class EtcdPage {
     if (!actions.isEmpty()) {
       line("");
     }
+  }
+
+  private void space(@Nullable SpacePlan plan) {
+    if (plan == null) {
+      return;
+    }
+    line("FULL DATABASE  " + plan.summary());
+    int number = 1;
+    for (SpacePlan.Step step : plan.steps()) {
+      line("%2d. %s".formatted(number++, step.text()));
+      if (step.command() != null) {
+        line("    " + step.command());
+      }
+    }
+    line("");
   }
 
   private void history(List<Transition> history) {

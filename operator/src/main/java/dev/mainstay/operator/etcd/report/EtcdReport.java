@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param observedAt when the last round of probes began; null before the first
  * @param ageSeconds time since then; null before the first
  * @param stale whether the observation is too old; then the status is Unknown
+ * @param spacePlan the way out of a full database; null while none is needed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdReport(
@@ -21,4 +23,16 @@ public record EtcdReport(
     @Nullable String observedAt,
     @Nullable Double ageSeconds,
     boolean stale,
-    EtcdTopologyStatus status) {}
+    EtcdTopologyStatus status,
+    @Nullable SpacePlan spacePlan) {
+  /** A report without a plan. */
+  public EtcdReport(
+      String topology,
+      String observedBy,
+      @Nullable String observedAt,
+      @Nullable Double ageSeconds,
+      boolean stale,
+      EtcdTopologyStatus status) {
+    this(topology, observedBy, observedAt, ageSeconds, stale, status, null);
+  }
+}

@@ -1,10 +1,13 @@
 package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.EtcdReason;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +15,19 @@ import org.jspecify.annotations.Nullable;
 public final class PageReporter implements Supplier<EtcdReport> {
   private final Supplier<Optional<EtcdObservation>> latest;
   private final StatusFactory factory;
+  private final Function<TopologyView, Optional<SpacePlan>> spacePlan;
   private @Nullable EtcdTopologyStatus before;
 
+  /** A reporter that has no plan for a full database. */
   public PageReporter(Supplier<Optional<EtcdObservation>> latest, StatusFactory factory) {
+    this(latest, factory, view -> Optional.empty());
+  }
+
+  public PageReporter(
+      Supplier<Optional<EtcdObservation>> latest,
+      StatusFactory factory,
+      Function<TopologyView, Optional<SpacePlan>> spacePlan) {
+    this.spacePlan = spacePlan;
     this.latest = latest;
     this.factory = factory;
   }
@@ -42,6 +55,7 @@ public final class PageReporter implements Supplier<EtcdReport> {
         observation.time().truncatedTo(ChronoUnit.MILLIS).toString(),
         factory.age(observation).toMillis() / 1000.0,
         factory.isStale(observation),
-        status);
+        status,
+        spacePlan.apply(observation.view()).orElse(null));
   }
 }

@@ -5,6 +5,7 @@ import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.MemberMetrics;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -16,6 +17,7 @@ import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +26,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster as a prober sees it over time. Member i has the id i and runs on the node cp-i. */
@@ -48,6 +52,16 @@ public final class SimulatedRounds {
     public boolean otherCluster;
     public boolean otherView;
     public long term = 7;
+
+    /** How our calls fail although the member runs; null if they work. */
+    public @Nullable Failure hidden;
+
+    /** Whether it runs on a Node that the resource does not select. */
+    public boolean hasOtherNode;
+
+    /** The quota in its metrics; 0 if they tell none. */
+    public long measuredQuota;
+
     public long index = 1_000_000;
     public Space space = new Space(50L << 20, 50L << 20, 2L << 30);
 
@@ -57,6 +71,10 @@ public final class SimulatedRounds {
 
     boolean learner() {
       return fate == Fate.LEARNER || fate == Fate.UNSTARTED_LEARNER;
+    }
+
+    boolean runs() {
+      return fate == Fate.UP || fate == Fate.LEARNER;
     }
 
     boolean started() {
@@ -72,6 +90,8 @@ public final class SimulatedRounds {
   public boolean apiReachable = true;
   public boolean paused;
   public boolean external;
+  public boolean metrics = true;
+  public Layout layout = Layout.KUBEADM;
   public Duration age = Duration.ZERO;
   public Duration fresh = Duration.ofSeconds(10);
   private Instant now = Instant.parse("2026-11-21T10:00:00Z");
@@ -111,6 +131,13 @@ public final class SimulatedRounds {
     return this;
   }
 
+  /** Forgets everything that a replica does not keep on disk. */
+  public SimulatedRounds restarted() {
+    view = TopologyView.resumed(view.latest().membership(), view.history());
+    memory = ActionMemory.NONE;
+    return this;
+  }
+
   public List<PlannedAction> plan() {
     return ActionPlanner.plan(situation(), memory);
   }
@@ -125,6 +152,7 @@ public final class SimulatedRounds {
 
   public EtcdTargets targets() {
     List<NodeFact> nodes = new ArrayList<>();
+    List<NodeFact> others = new ArrayList<>();
     List<URI> endpoints = new ArrayList<>();
     for (int i = 1; i <= parts.size() + extraNodes; i++) {
       if (external && i <= parts.size()) {
@@ -132,9 +160,24 @@ public final class SimulatedRounds {
       } else if (!external && (i > parts.size() || part(i).hasNode)) {
         nodes.add(new NodeFact("cp-" + i, host(i), true));
       }
+      if (i <= parts.size() && part(i).hasOtherNode) {
+        others.add(new NodeFact("worker-" + i, host(i), true));
+      }
     }
     return new EtcdTargets(
-        "main", 2379, nodes, apiReachable, 1, endpoints, Map.of(), 0, false, false);
+        "main",
+        2379,
+        nodes,
+        apiReachable,
+        1,
+        endpoints,
+        Map.of(),
+        0,
+        false,
+        false,
+        others,
+        layout,
+        0);
   }
 
   private void round() {
@@ -147,10 +190,33 @@ public final class SimulatedRounds {
     view =
         TopologyFold.next(
             view,
-            new Round(now, targets.nodes(), apiReachable, answers, Map.of(), "", Performance.NONE),
+            new Round(
+                now,
+                targets.nodes(),
+                apiReachable,
+                answers,
+                Map.of(),
+                "",
+                pages(),
+                targets.otherNodes()),
             RULES);
     seen = new EtcdObservation("main", now, 0, view, answers, true, false);
     memory = ActionMemory.next(memory, situation());
+  }
+
+  /** Every member that runs is connected with all others that run. */
+  private Performance pages() {
+    List<MemberMetrics> pages = new ArrayList<>();
+    List<Integer> running =
+        IntStream.rangeClosed(1, parts.size()).filter(i -> part(i).runs()).boxed().toList();
+    for (int i : running) {
+      if (metrics && part(i).hidden == null) {
+        Set<Long> peers =
+            running.stream().filter(j -> j != i).map(Long::valueOf).collect(Collectors.toSet());
+        pages.add(new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers));
+      }
+    }
+    return Performance.next(Performance.NONE, pages, now);
   }
 
   private Situation situation() {
@@ -162,6 +228,9 @@ public final class SimulatedRounds {
 
   private Answer answer(int i) {
     Part part = part(i);
+    if (part.hidden != null) {
+      return new Answer(host(i), null, null, null, part.hidden, part.hidden.label());
+    }
     return switch (part.fate) {
       case DOWN, UNSTARTED, UNSTARTED_LEARNER ->
           new Answer(host(i), null, null, null, Failure.REFUSED, "connection refused");

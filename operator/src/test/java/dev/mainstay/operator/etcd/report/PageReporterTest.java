@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.SimulatedProber;
+import dev.mainstay.operator.etcd.actions.SimulatedRounds;
+import dev.mainstay.operator.etcd.actions.SpacePlanner;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Pages;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
@@ -146,6 +149,24 @@ class PageReporterTest {
     // Then
     assertThat(before).isZero();
     assertThat(value("mainstay.etcd.corrupt")).isEqualTo(1);
+  }
+
+  @Test
+  void pageHasPlanForFullDatabase() {
+    // Given
+    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
+    EtcdTargets targets = SimulatedRounds.ofThree().targets();
+    var reporter =
+        new PageReporter(prober::latest, prober.factory, view -> SpacePlanner.plan(targets, view));
+
+    // When
+    prober.sim.errors = List.of("memberID:2 alarm:NOSPACE ");
+    prober.rounds(10);
+
+    // Then
+    assertThat(page(reporter.get()))
+        .contains("FULL DATABASE  The database is full")
+        .containsPattern("\n 4\\. On cp-2, defragment .*\n    e\\(\\) .* defrag .*\n");
   }
 
   @Test
