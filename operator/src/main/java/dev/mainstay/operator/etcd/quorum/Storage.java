@@ -5,6 +5,8 @@ import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 /**
  * The size of one member's database file, compared with the limits for a warning. A warning stays
  * until the size is clearly below the limit, because the free space changes with each compaction.
+ *
+ * @param space with the quota that the member has told last, in its status or its metrics
  */
 public record Storage(Space space, boolean high, boolean critical, boolean fragmented) {
   public static final int HIGH_PERCENT = 75;
@@ -20,13 +22,35 @@ public record Storage(Space space, boolean high, boolean critical, boolean fragm
   private static final int FRAGMENTED_LEAVE_PERCENT = 35;
   private static final long FRAGMENTED_LEAVE_MIB = 50;
 
+  /** The default of etcd. It is assumed for a member that tells no quota. */
+  private static final long DEFAULT_QUOTA = 2L << 30;
+
+  /** A full file is a little larger than its quota, because it grows in steps. */
+  private static final long OVERSHOOT = 64L << 20;
+
+  /** Explains a result that rests on {@link #DEFAULT_QUOTA}. */
+  public static final String ASSUMPTION =
+      "Where neither status nor metrics tell the quota, etcd's default of 2 GiB is assumed; compare"
+          + " with --quota-backend-bytes.";
+
   /** For a member that is seen for the first time. */
   public static Storage of(Space space) {
     return new Storage(space, false, false, false).next(space);
   }
 
   Storage next(Space now) {
-    int used = quotaPercent(now);
+    return next(now, 0);
+  }
+
+  /**
+   * {@code measuredQuota} is from the member's metrics, or 0. The status has no quota before etcd
+   * 3.6, and before 3.6.6 only if the flag is set.
+   */
+  Storage next(Space status, long measuredQuota) {
+    long quota =
+        status.quota() != 0 ? status.quota() : measuredQuota != 0 ? measuredQuota : space.quota();
+    var now = new Space(status.size(), status.inUse(), quota);
+    int used = quotaPercent(orDefault(now));
     int free = 100 - inUsePercent(now);
     long freeMib = (now.size() - now.inUse()) >> 20;
     return new Storage(
@@ -36,6 +60,21 @@ public record Storage(Space space, boolean high, boolean critical, boolean fragm
         fragmented
             ? free >= FRAGMENTED_LEAVE_PERCENT && freeMib >= FRAGMENTED_LEAVE_MIB
             : free >= FRAGMENTED_PERCENT && freeMib >= FRAGMENTED_MIB);
+  }
+
+  /** Whether the member has never told its quota. */
+  public boolean quotaUnknown() {
+    return space.quota() == 0;
+  }
+
+  /**
+   * Fills in the default for a quota that is not known. A file that has grown beyond the default
+   * proves another quota, which then stays unknown.
+   */
+  public static Space orDefault(Space space) {
+    return space.quota() == 0 && space.size() <= DEFAULT_QUOTA + OVERSHOOT
+        ? new Space(space.size(), space.inUse(), DEFAULT_QUOTA)
+        : space;
   }
 
   /** Size of the file in percent of the quota; 0 if the quota is not known. */

@@ -101,7 +101,7 @@ final class MemberStatuses {
             .map(MemberStatus::lastTransitionTime)
             .findFirst()
             .orElseGet(() -> view.since(member).map(MemberStatuses::text).orElse(""));
-    Space space = finding.status() == null ? Space.UNKNOWN : finding.status().space();
+    Space space = view.storage(finding).map(Storage::space).orElse(Space.UNKNOWN);
     boolean sized = space.size() > 0;
     Place place = view.latest().place(member);
     return new MemberStatus(

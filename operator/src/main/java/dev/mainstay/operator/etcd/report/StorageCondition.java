@@ -1,6 +1,5 @@
 package dev.mainstay.operator.etcd.report;
 
-import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Storage;
@@ -10,7 +9,6 @@ import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The condition StorageHealthy: warns before a database file reaches the limit of etcd. */
 final class StorageCondition {
@@ -25,9 +23,7 @@ final class StorageCondition {
   }
 
   private Line line() {
-    List<MemberStatus> statuses =
-        view.findings().stream().flatMap(f -> Stream.ofNullable(f.status())).toList();
-    if (statuses.isEmpty()) {
+    if (view.findings().stream().allMatch(f -> f.status() == null)) {
       return MemberConditions.notObserved("No member gave its status.");
     }
     if (any(Storage::critical)) {
@@ -35,14 +31,16 @@ final class StorageCondition {
           EtcdReason.QUOTA_CRITICAL,
           "%s: the database has reached %d %% of its quota; at 100 %% etcd refuses writes. Compact"
                   .formatted(titles(Storage::critical), Storage.CRITICAL_PERCENT)
-              + " and defragment now, or raise --quota-backend-bytes.");
+              + " and defragment now, or raise --quota-backend-bytes."
+              + assumption(Storage::critical));
     }
     if (view.troubles().has(Concern.QUOTA_HIGH) && any(Storage::high)) {
       return unhealthy(
           EtcdReason.QUOTA_HIGH,
           "%s: the database has reached %d %% of its quota. Defragment, or raise"
                   .formatted(titles(Storage::high), Storage.HIGH_PERCENT)
-              + " --quota-backend-bytes.");
+              + " --quota-backend-bytes."
+              + assumption(Storage::high));
     }
     if (view.troubles().has(Concern.FRAGMENTED) && any(Storage::fragmented)) {
       return unhealthy(
@@ -54,17 +52,22 @@ final class StorageCondition {
                       Storage.FRAGMENTED_MIB)
               + " followers first.");
     }
-    if (statuses.stream().anyMatch(s -> s.space().quota() == 0)) {
+    if (any(Storage::quotaUnknown)) {
       return new Line(
           Truth.UNKNOWN,
           EtcdReason.QUOTA_UNKNOWN,
-          "A member does not tell its quota: etcd does from version 3.6 on.");
+          "%s: the quota is not known. %s A larger file gets no warning."
+              .formatted(titles(Storage::quotaUnknown), Storage.ASSUMPTION));
     }
     return new Line(
         Truth.TRUE,
         EtcdReason.WITHIN_QUOTA,
         "Every member that answers uses less than %d %% of its quota."
             .formatted(Storage.HIGH_PERCENT));
+  }
+
+  private String assumption(Predicate<Storage> limit) {
+    return any(limit.and(Storage::quotaUnknown)) ? " " + Storage.ASSUMPTION : "";
   }
 
   private static Line unhealthy(EtcdReason reason, String message) {
