@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param voting by member id, whether it is a voter
  * @param votingSince when {@code voting} last changed, or was first seen
  * @param nodesSince when each control-plane node was first seen
+ * @param aliveAt by member id, the last round with a sign of its life
  */
 public record ActionMemory(
     @Nullable Instant lastRound,
@@ -33,10 +34,11 @@ public record ActionMemory(
     Map<Long, Progress> progress,
     Map<Long, Boolean> voting,
     @Nullable Instant votingSince,
-    Map<String, Instant> nodesSince) {
+    Map<String, Instant> nodesSince,
+    Map<Long, Instant> aliveAt) {
   /** Before the first round. */
   public static final ActionMemory NONE =
-      new ActionMemory(null, Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of());
+      new ActionMemory(null, Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of(), Map.of());
 
   private static final Duration GAP = Duration.ofMinutes(2);
 
@@ -46,6 +48,7 @@ public record ActionMemory(
     progress = Map.copyOf(progress);
     voting = Map.copyOf(voting);
     nodesSince = Map.copyOf(nodesSince);
+    aliveAt = Map.copyOf(aliveAt);
   }
 
   /** The applied index of a learner, and when the learner reached it. */
@@ -69,7 +72,8 @@ public record ActionMemory(
             Map.of(),
             voting,
             same ? before.votingSince : now,
-            nodes(before, seen, now));
+            nodes(before, seen, now),
+            alive(before, seen, voting.keySet()));
     var moving = facts.withProgress(before.progress, now);
     Map<Remedy, Instant> since = new HashMap<>();
     for (Remedy remedy : Remedy.all(seen, moving)) {
@@ -93,11 +97,13 @@ public record ActionMemory(
             next.put(id, stood ? known : new Progress(index, now));
           }
         });
-    return new ActionMemory(lastRound, since, statuses, next, voting, votingSince, nodesSince);
+    return new ActionMemory(
+        lastRound, since, statuses, next, voting, votingSince, nodesSince, aliveAt);
   }
 
   private ActionMemory withSince(Map<Remedy, Instant> next) {
-    return new ActionMemory(lastRound, next, statuses, progress, voting, votingSince, nodesSince);
+    return new ActionMemory(
+        lastRound, next, statuses, progress, voting, votingSince, nodesSince, aliveAt);
   }
 
   private static Map<Long, MemberStatus> statuses(
@@ -110,6 +116,15 @@ public record ActionMemory(
         all.put(status.memberId(), status);
       }
     }
+    all.keySet().retainAll(ids);
+    return all;
+  }
+
+  private static Map<Long, Instant> alive(ActionMemory before, Situation seen, Set<Long> ids) {
+    Map<Long, Instant> all = new HashMap<>(before.aliveAt);
+    seen.findings().stream()
+        .filter(f -> Life.of(seen, f).proven())
+        .forEach(f -> all.put(f.member().id(), seen.seen().time()));
     all.keySet().retainAll(ids);
     return all;
   }

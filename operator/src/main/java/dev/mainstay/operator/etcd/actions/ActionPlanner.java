@@ -7,7 +7,8 @@ import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.recovery.Shell;
+import dev.mainstay.operator.etcd.quorum.Storage;
+import dev.mainstay.operator.status.Layout;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class ActionPlanner {
         remedy.type(),
         remedy.memberId() == 0 ? null : Member.hex(remedy.memberId()),
         seen.finding(remedy.memberId()).map(Finding::title).orElse(null),
-        why(seen, remedy),
+        why(seen, remedy) + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
         since.truncatedTo(ChronoUnit.SECONDS).toString(),
         free ? command(seen, memory, remedy).orElse(null) : null,
         free ? null : objections);
@@ -74,7 +75,7 @@ public final class ActionPlanner {
                   .filter(f -> f.member().id() != remedy.memberId())
                   .min(leaderFirst);
         };
-    return executor.filter(f -> Shell.etcdctl(seen.targets(), f).isPresent());
+    return executor.filter(f -> Etcdctl.of(seen.targets(), f).isPresent());
   }
 
   /**
@@ -82,7 +83,7 @@ public final class ActionPlanner {
    */
   private static Optional<String> command(Situation seen, ActionMemory memory, Remedy remedy) {
     return executor(seen, remedy)
-        .flatMap(f -> Shell.etcdctl(seen.targets(), f))
+        .flatMap(f -> Etcdctl.of(seen.targets(), f))
         .flatMap(etcdctl -> arguments(seen, memory, remedy).map(a -> etcdctl + " " + a));
   }
 
@@ -106,16 +107,22 @@ public final class ActionPlanner {
     return 1 + (size >> 20) / MIB_PER_MINUTE;
   }
 
+  private static boolean quotaAssumed(Situation seen) {
+    return seen.findings().stream()
+        .flatMap(f -> seen.view().storage(f).stream())
+        .anyMatch(Storage::quotaUnknown);
+  }
+
   private static String why(Situation seen, Remedy remedy) {
     ActionType type = remedy.type();
     return switch (type) {
       case DisarmNoSpace ->
-          "The alarm NOSPACE stays, and etcd refuses every write, until it is disarmed.";
+          "The alarm NOSPACE stays, and etcd refuses every write, until it is disarmed."
+              + (quotaAssumed(seen) ? " " + Storage.ASSUMPTION : "");
       case EvictLearner ->
           "The learner makes no progress, and etcd admits no further one beside it.";
       case RemoveOrphan ->
-          "No node of spec.stacked.nodeSelector runs this voter, and it does not answer; it counts"
-              + " in the quorum until it is removed.";
+          "No node runs this voter, and it does not answer; it counts in the quorum until it is removed.";
       case MoveLeader ->
           seen.finding(remedy.memberId()).filter(seen::isCordoned).isPresent()
               ? "Its node is cordoned: a leader that is moved leaves no gap, one that is stopped"

@@ -8,6 +8,8 @@ import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Quorum;
+import dev.mainstay.operator.etcd.quorum.Storage;
+import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ final class Gates {
   private static final Duration LEADERSHIP = Duration.ofMinutes(10);
   private static final long LAG = 1000;
   private static final int FULL_PERCENT = 80;
+  private static final String SEE_PAGE = " The status page has all steps.";
 
   private static final List<Gate> ALL =
       List.of(
@@ -152,10 +155,7 @@ final class Gates {
               seen.findings().stream()
                   .anyMatch(f -> f.member().learner() && f.member().id() != remedy.memberId()),
               "another learner is being added.");
-      case GraceOver ->
-          when(
-              !lasted(memory.since().get(remedy), grace(remedy.type())),
-              "it has to stand for " + grace(remedy.type()).toMinutes() + " minutes.");
+      case GraceOver -> graceOver();
       case ToleranceKept -> tolerance();
       case LeaderSettled ->
           when(
@@ -173,11 +173,31 @@ final class Gates {
               "the alarm CORRUPT is active, and disarming would clear it too.");
       case SpaceFreed -> spaceFreed();
       case AskableMember ->
-          when(
-              ActionPlanner.executor(seen, remedy).isEmpty(),
-              "no member that takes part can be asked to do it.");
+          seen.stacked() && seen.targets().layout() == Layout.OTHER
+              ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
+              : when(
+                  ActionPlanner.executor(seen, remedy).isEmpty(),
+                  "no member that takes part can be asked to do it.");
       case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
     };
+  }
+
+  /** The reason for a removal is that the member is dead, so that must be proven, and last. */
+  private @Nullable String graceOver() {
+    Duration grace = grace(remedy.type());
+    if (remedy.removesMember()) {
+      Life life = Life.of(seen, seen.finding(remedy.memberId()).orElseThrow());
+      if (life != Life.DEAD) {
+        return "it is not proven dead: " + life.evidence() + ".";
+      }
+      Instant alive = memory.aliveAt().get(remedy.memberId());
+      if (alive != null && !lasted(alive, grace)) {
+        return "its last sign of life was less than " + grace.toMinutes() + " minutes ago.";
+      }
+    }
+    return when(
+        !lasted(memory.since().get(remedy), grace),
+        "it has to stand for " + grace.toMinutes() + " minutes.");
   }
 
   private @Nullable String tolerance() {
@@ -207,17 +227,14 @@ final class Gates {
   private @Nullable String spaceFreed() {
     for (Finding finding : seen.findings()) {
       Space space =
-          memory.status(finding.member().id()).map(MemberStatus::space).orElse(Space.UNKNOWN);
-      if (space.quota() <= 0) {
-        return finding.title()
-            + " does not tell its quota (etcd before 3.6, or not asked yet): compact, defragment"
-            + " each member, and compare etcd_server_quota_backend_bytes with the size yourself.";
+          seen.view().storage(finding).map(s -> Storage.orDefault(s.space())).orElse(Space.UNKNOWN);
+      if (space.quota() == 0) {
+        return finding.title() + " does not answer, or tells no quota." + SEE_PAGE;
       }
-      if (100.0 * space.size() / space.quota() >= FULL_PERCENT) {
-        return finding.title()
-            + " uses "
-            + FULL_PERCENT
-            + " % of its quota or more: compact, then defragment it.";
+      if (Storage.quotaPercent(space) >= FULL_PERCENT) {
+        return "%s uses %d %% of its quota or more: compact, then defragment it."
+                .formatted(finding.title(), FULL_PERCENT)
+            + SEE_PAGE;
       }
     }
     return null;

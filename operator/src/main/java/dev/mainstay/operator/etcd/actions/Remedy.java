@@ -1,6 +1,5 @@
 package dev.mainstay.operator.etcd.actions;
 
-import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
@@ -56,8 +55,12 @@ record Remedy(ActionType type, long memberId) {
     return remedies;
   }
 
+  boolean removesMember() {
+    return type == ActionType.RemoveOrphan || type == ActionType.EvictLearner;
+  }
+
   /**
-   * Whether no selected node runs this voter and it does not answer. This can be said only for a
+   * Whether no node runs this voter and nothing shows that it lives. This can be said only for a
    * stacked etcd. If there are no nodes at all, the list was not read or the selector is wrong.
    */
   private static boolean isOrphan(Finding finding, Situation seen) {
@@ -65,7 +68,7 @@ record Remedy(ActionType type, long memberId) {
         && !seen.targets().nodes().isEmpty()
         && !finding.member().learner()
         && finding.node() == null
-        && (finding.health() == Health.Unreachable || finding.health() == Health.Unstarted);
+        && !Life.of(seen, finding).proven();
   }
 
   /**

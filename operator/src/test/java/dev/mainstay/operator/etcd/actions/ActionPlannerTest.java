@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction.Blocker;
 import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
 import dev.mainstay.operator.etcd.actions.SimulatedRounds.Fate;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,7 @@ class ActionPlannerTest {
 
   @ParameterizedTest
   @CsvSource({"UNSTARTED_LEARNER, 1000000, true", "LEARNER, 100, true", "LEARNER, 990000, false"})
-  void learnerWithoutProgressIsEvicted(Fate fate, long index, boolean evicted) {
+  void learnerWithoutProgressIsNamed(Fate fate, long index, boolean named) {
     // Given
     SimulatedRounds cluster = SimulatedRounds.of(Fate.UP, Fate.UP, Fate.UP, fate);
     cluster.part(4).index = index;
@@ -143,10 +144,7 @@ class ActionPlannerTest {
     List<PlannedAction> plan = cluster.minutes(20).plan();
 
     // Then
-    assertThat(plan).hasSize(evicted ? 1 : 0);
-    assertThat(plan)
-        .allSatisfy(
-            a -> assertThat(a.command()).isEqualTo(IN_CP_1 + "member remove 0000000000000004"));
+    assertThat(plan).hasSize(named ? 1 : 0).allMatch(a -> a.type() == ActionType.EvictLearner);
   }
 
   @Test
@@ -239,7 +237,9 @@ class ActionPlannerTest {
   @CsvSource({
     "1000, 2048, memberID:1 alarm:NOSPACE, ''",
     "1700, 2048, memberID:1 alarm:NOSPACE, SpaceFreed",
-    "1000, 0,    memberID:1 alarm:NOSPACE, SpaceFreed",
+    "1000, 0,    memberID:1 alarm:NOSPACE, ''",
+    "1700, 0,    memberID:1 alarm:NOSPACE, SpaceFreed",
+    "4000, 0,    memberID:1 alarm:NOSPACE, SpaceFreed",
     "1000, 2048, memberID:1 alarm:NOSPACE memberID:2 alarm:CORRUPT, NoCorruption"
   })
   void alarmIsDisarmedOnlyWithFreeSpaceAndIntactData(
@@ -287,6 +287,44 @@ class ActionPlannerTest {
         .isEqualTo(
             "etcdctl --endpoints=https://192.0.2.12:2379 --cacert=ca.crt --cert=tls.crt"
                 + " --key=tls.key defrag --command-timeout=3m");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KUBEADM, kubectl -n kube-system exec etcd-cp-2 -- etcdctl, /etc/kubernetes/pki/etcd/healthcheck-client.key",
+    "RKE2,    kubectl -n kube-system exec etcd-cp-2 -- etcdctl, /var/lib/rancher/rke2/server/tls/etcd/server-client.key",
+    "K3S,     etcdctl --endpoints=https://192.0.2.12:2379,      /var/lib/rancher/k3s/server/tls/etcd/client.key"
+  })
+  void commandFitsLayout(Layout layout, String start, String key) {
+    // Given
+    SimulatedRounds cluster = SimulatedRounds.ofThree();
+    cluster.layout = layout;
+    cluster.part(2).space = FRAGMENTED;
+
+    // When
+    PlannedAction action = only(cluster.minutes(20));
+
+    // Then
+    assertThat(action.command()).startsWith(start).contains(" --key=" + key + " defrag");
+    assertThat(action.why().contains("install")).isEqualTo(layout == Layout.K3S);
+  }
+
+  @ParameterizedTest(name = "{0}, node selected: {1}")
+  @CsvSource({"OTHER, true", "KUBEADM, false"})
+  void noCommandWhereNoneIsKnownToWork(Layout layout, boolean selected) {
+    // Given
+    SimulatedRounds cluster = SimulatedRounds.ofThree();
+    cluster.layout = layout;
+    cluster.part(2).space = FRAGMENTED;
+    cluster.part(2).hasNode = selected;
+    cluster.part(2).hasOtherNode = !selected;
+
+    // When
+    PlannedAction action = only(cluster.minutes(20));
+
+    // Then
+    assertThat(gates(action)).containsExactly(Gate.AskableMember);
+    assertThat(action.command()).isNull();
   }
 
   /** Three voters that participate, and a fourth one whose node is gone. */

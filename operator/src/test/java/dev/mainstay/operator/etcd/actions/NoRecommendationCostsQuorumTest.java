@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.operator.etcd.actions.SimulatedRounds.Fate;
+import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 
-/** In no state of a cluster may a recommended command lose the quorum. */
+/** In no state of a cluster may a recommended command lose the quorum or a living member. */
 class NoRecommendationCostsQuorumTest {
   private static final Space FRAGMENTED = new Space(1024L << 20, 100L << 20, 2L << 30);
+  private static final List<Failure> HIDDEN =
+      List.of(
+          Failure.TIMEOUT, Failure.REFUSED, Failure.CREDENTIALS_REJECTED, Failure.SERVER_UNTRUSTED);
 
   @RepeatedTest(300)
   void recommendedCommandsKeepQuorum(RepetitionInfo round) {
@@ -25,7 +29,15 @@ class NoRecommendationCostsQuorumTest {
       fates[i] = random.nextInt(3) > 0 ? Fate.UP : all.get(random.nextInt(5));
     }
     SimulatedRounds cluster = SimulatedRounds.of(fates);
-    cluster.parts.forEach(p -> p.hasNode = p.fate == Fate.UP || random.nextBoolean());
+    for (SimulatedRounds.Part part : cluster.parts) {
+      if (part.runs() && random.nextInt(4) == 0) {
+        part.hidden = HIDDEN.get(random.nextInt(HIDDEN.size()));
+      }
+      part.hasNode = (part.fate == Fate.UP && part.hidden == null) || random.nextInt(3) == 0;
+      part.hasOtherNode = !part.hasNode && random.nextInt(4) == 0;
+      part.index = part.learner() && random.nextBoolean() ? 100 : part.index;
+    }
+    cluster.metrics = random.nextInt(4) > 0;
     cluster.parts.forEach(p -> p.space = random.nextInt(3) == 0 ? FRAGMENTED : p.space);
     cluster.external = random.nextInt(4) == 0;
 
@@ -49,7 +61,12 @@ class NoRecommendationCostsQuorumTest {
             .as("seed %d: %s in %s", round.getCurrentRepetition(), action, List.of(fates))
             .isGreaterThanOrEqualTo(left / 2 + 1);
         if (voterLess || action.type() == ActionType.EvictLearner) {
-          assertThat(target.fate).isNotEqualTo(Fate.UP);
+          boolean onNode = target.hasOtherNode || (target.hasNode && !cluster.external);
+          assertThat(List.of(target.runs(), onNode, !cluster.metrics))
+              .as(
+                  "seed %d: runs, has a Node, peers unknown; %s",
+                  round.getCurrentRepetition(), action)
+              .containsOnly(false);
         }
       }
     }
