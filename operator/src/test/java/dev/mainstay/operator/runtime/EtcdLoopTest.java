@@ -3,8 +3,10 @@ package dev.mainstay.operator.runtime;
 import static dev.mainstay.operator.runtime.OperatorLoop.TOPOLOGIES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.training.Refusal;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,36 @@ class EtcdLoopTest {
 
     // Then
     loop.eventually(() -> assertThat(loop.events()).contains(HEALTHY));
+  }
+
+  @Test
+  void secondResourceIsStalledUntilTheOtherIsRemoved() {
+    // Given
+    JsonNode spec = loop.objects().get(TOPOLOGIES, "main").orElseThrow().path("spec");
+    loop.objects()
+        .put(
+            TOPOLOGIES,
+            """
+      {"apiVersion": "mainstay.dev/v1alpha1", "kind": "EtcdTopology", "metadata": {"name": "second"},
+       "spec": %s, "status": {"observedGeneration": -1}}"""
+                .formatted(spec));
+    loop.start();
+    loop.eventually(
+        () -> assertThat(second()).containsEntry("Stalled", "True AnotherTopologyActive"));
+
+    // When
+    loop.objects().delete(TOPOLOGIES, "main");
+
+    // Then
+    loop.eventually(
+        () ->
+            assertThat(second())
+                .containsEntry("Stalled", "False NotStalled")
+                .containsEntry("Ready", "True Healthy"));
+  }
+
+  private Map<String, String> second() {
+    return OperatorLoop.conditions(loop.objects().get(TOPOLOGIES, "second").orElseThrow());
   }
 
   /** The Event would follow the status, so the test waits for another resource's Event. */

@@ -52,7 +52,7 @@ public final class Reasons {
                   : "not proven: " + seen.detail();
           case ReadOnly ->
               "the space quota of etcd is used up (alarm NOSPACE) and writes are refused: compact,"
-                  + " defragment, then disarm the alarm.";
+                  + " defragment, then disarm the alarm. The status page has the steps.";
           case AtRisk ->
               corrupt(alarms)
                   + problems(findings)
@@ -117,8 +117,10 @@ public final class Reasons {
                   + ": use an odd number.";
       case OTHER_COUNT ->
           voters
-              + " voters, spec.expectations.members states another number: add or remove members, or"
-              + " correct the field.";
+              + " voters, spec.expectations.members states another number: add or remove members, or "
+              + (voters % 2 == 0
+                  ? "remove the field, which takes only odd numbers."
+                  : "correct the field.");
       case VIEWS_DIFFER -> "Not all members tell the same member list.";
       case DUPLICATE_NAME -> "Two members have the same name.";
       case LEARNER_STUCK ->

@@ -1,0 +1,25 @@
+package dev.mainstay.operator.etcd.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReasonsTest {
+  /** The schema refuses an even {@code expectations.members}. */
+  @ParameterizedTest
+  @CsvSource({"3, correct the field", "4, remove the field"})
+  void adviceForAnotherNumberOfVotersCanBeFollowed(int voters, String advice) {
+    // Given
+    SimulatedEtcd sim = SimulatedEtcd.withDown(voters, 0);
+    Rules expectsFive = new Rules(Duration.ofSeconds(10), 1, 5, false, true);
+
+    // When
+    sim.round(2, expectsFive);
+    TopologyView view = sim.round(2, expectsFive);
+
+    // Then
+    assertThat(view.history().getLast().reason()).contains(advice);
+  }
+}
