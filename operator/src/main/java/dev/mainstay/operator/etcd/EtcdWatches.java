@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.etcd.actions.ActionMemory;
 import dev.mainstay.operator.etcd.actions.ActionPlanner;
 import dev.mainstay.operator.etcd.actions.Situation;
+import dev.mainstay.operator.etcd.actions.SpacePlanner;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
@@ -171,7 +172,8 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       client = clients.apply(first);
       prober = new EtcdProber(this::targets, client, clock, nanos, first.times());
       factory = new StatusFactory(clock, nanos, staleAfter, addresses, observer, this::advise);
-      reporter = new PageReporter(prober::latest, factory);
+      reporter =
+          new PageReporter(prober::latest, factory, view -> SpacePlanner.plan(targets(), view));
       prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
       prober.listen(this::remember);
     }
