@@ -47,7 +47,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} refuses every write, because its database is full.
-      description: The API server can only read. Compact etcd, defragment each member, then disarm the alarm NOSPACE. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the members.
+      description: The API server can only read. Compact etcd, defragment each member, then disarm the alarm NOSPACE. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the steps.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdreadonly
   - alert: MainstayEtcdQuorumLost
     expr: max by (topology) (mainstay_etcd_quorum_available) == 0
@@ -230,7 +230,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The certificate of the API server on {{ "{{ $labels.node }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
-      description: Once it has expired, every client refuses this API server. kubeadm certs renew all renews it, on one node after the other; then restart the API server there.
+      description: Once it has expired, every client refuses this API server. Renew it (kubeadm certs renew all where kubeadm made it) and restart the API server, on one node after the other.
       runbook_url: {{ $docs }}/alerts.md#mainstayapiservercertificateexpiring
   - alert: MainstayConfigurationNotApplied
     expr: max by (kind, name, reason) (mainstay_condition{type="ConfigurationApplied",status="False"}) == 1

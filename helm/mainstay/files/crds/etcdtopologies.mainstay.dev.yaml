@@ -647,7 +647,7 @@ spec:
                       maxLength: 40
                       type: string
                     type:
-                      description: "What to do: docs/etcd.md#recommendations."
+                      description: "What to do: docs/etcd-repairs.md#recommendations."
                       enum:
                       - Defragment
                       - DisarmNoSpace

@@ -101,7 +101,9 @@ class ExternalEtcdUpkeepE2E {
       // Given
       JsonNode old = topology.awaitHealthy(3, 1);
       assertThat(says(old, "VersionsSupported", "True", "Uniform")).isTrue();
-      assertThat(says(old, "StorageHealthy", "Unknown", "QuotaUnknown")).isTrue();
+      var _ =
+          topology.await(
+              "the quota from the metrics", s -> says(s, "StorageHealthy", "True", "WithinQuota"));
       EtcdMember last = etcd.leader();
       String oldVersion = etcd.status(last).path("version").asText();
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** One thing that a person should do. Either {@code command} or {@code blockedBy} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlannedAction(
-    @Required @JsonPropertyDescription("What to do: docs/etcd.md#recommendations.") ActionType type,
+    @Required @JsonPropertyDescription("What to do: docs/etcd-repairs.md#recommendations.")
+        ActionType type,
     @JsonProperty("memberID")
         @Pattern("^[0-9a-f]{16}$")
         @JsonPropertyDescription("Id of the member that it is about.")
@@ -39,7 +40,10 @@ public record PlannedAction(
       @Required @JsonPropertyDescription("The check that fails.") Gate gate,
       @Required @Size(max = 512) @JsonPropertyDescription("Why it fails.") String message) {}
 
-  /** Conditions that must be met before anybody changes etcd. docs/etcd.md explains each one. */
+  /**
+   * Conditions that must be met before anybody changes etcd. docs/etcd-repairs.md explains each
+   * one.
+   */
   public enum Gate {
     NotPaused,
     ObservationFresh,

@@ -18,14 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** docs/etcd.md and docs/etcd-conditions.md must explain every value that the status can have. */
+/** The pages about etcd must explain every value that the status can have. */
 class EtcdDocsTest {
   @Test
   void docsExplainEveryValueOfTheStatus() throws IOException {
     // Given
     String pages =
         Files.readString(Path.of("../docs/etcd.md"))
-            + Files.readString(Path.of("../docs/etcd-conditions.md"));
+            + Files.readString(Path.of("../docs/etcd-conditions.md"))
+            + Files.readString(Path.of("../docs/etcd-repairs.md"));
     Stream<Enum<?>> words =
         Stream.<Enum<?>[]>of(State.values(), Health.values(), ActionType.values(), Gate.values())
             .flatMap(Arrays::stream);
@@ -39,7 +40,7 @@ class EtcdDocsTest {
 
     // Then
     assertThat(missing)
-        .as("first column of a table in docs/etcd.md or docs/etcd-conditions.md")
+        .as("first column of a table in docs/etcd.md, etcd-conditions.md or etcd-repairs.md")
         .isEmpty();
   }
 
