@@ -59,6 +59,10 @@ spec:
       name: Last-Proven
       priority: 1
       type: date
+    - jsonPath: .status.disruption.validUntil
+      name: Valid-Until
+      priority: 1
+      type: string
     - jsonPath: .status.summary
       name: Message
       priority: 1
@@ -290,6 +294,10 @@ spec:
                   reason:
                     description: Reason of the condition DisruptionAllowed.
                     maxLength: 64
+                    type: string
+                  validUntil:
+                    description: "Do not use the answer after this time. It passes if the status cannot be written, for example because the database is full."
+                    maxLength: 40
                     type: string
                 required:
                 - allowed
@@ -744,14 +752,14 @@ spec:
                 maxLength: 16
                 type: string
               recoveryPlan:
-                description: How to get the quorum back; only while it is lost.
+                description: "How to get the quorum back. It appears when the quorum is lost, and stays the same until the old cluster has a quorum again, or the new one has as many voters."
                 properties:
                   member:
                     description: "Its node, or its name, or its id."
                     maxLength: 253
                     type: string
                   memberID:
-                    description: Member with the newest data among those that answer. Absent if none does.
+                    description: Member with the highest applied index among those that answered and were not corrupt. Absent if there was none.
                     pattern: "^[0-9a-f]{16}$"
                     type: string
                   raftIndex:
@@ -765,7 +773,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   steps:
-                    description: "What a person has to do, in this order."
+                    description: "What a person has to do, in this order. The lines after the first are commands for a shell."
                     items:
                       maxLength: 2048
                       type: string

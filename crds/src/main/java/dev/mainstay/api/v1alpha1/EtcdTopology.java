@@ -52,6 +52,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.quorum.lastProvenTime",
     type = AdditionalPrinterColumn.Type.DATE,
     priority = 1)
+@AdditionalPrinterColumn(
+    name = "Valid-Until",
+    jsonPath = ".status.disruption.validUntil",
+    priority = 1)
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.summary", priority = 1)
 public class EtcdTopology extends CustomResource<EtcdTopologySpec, EtcdTopologyStatus> {
   private static final long serialVersionUID = 1L;

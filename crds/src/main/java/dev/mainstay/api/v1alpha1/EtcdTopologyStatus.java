@@ -66,7 +66,9 @@ public record EtcdTopologyStatus(
             "What should be done, most urgent first; only with spec.actions.mode Recommend. The"
                 + " operator does none of it.")
         @Nullable List<PlannedAction> plannedActions,
-    @JsonPropertyDescription("How to get the quorum back; only while it is lost.")
+    @JsonPropertyDescription(
+            "How to get the quorum back. It appears when the quorum is lost, and stays the same until"
+                + " the old cluster has a quorum again, or the new one has as many voters.")
         @Nullable RecoveryPlan recoveryPlan) {
 
   /** Returns a copy with these planned actions and this recovery plan. */
@@ -111,7 +113,7 @@ public record EtcdTopologyStatus(
         failureDomains,
         orphanMembers,
         nodesWithoutMember,
-        disruption,
+        disruption == null ? null : disruption.withoutReadings(),
         null,
         history,
         conditions,
@@ -167,6 +169,7 @@ public record EtcdTopologyStatus(
           String why) {}
 
   /** Which nodes may be taken down now. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Disruption(
       @Required
           @JsonPropertyDescription("Whether any one node, whichever it is, may be taken down now.")
@@ -179,8 +182,21 @@ public record EtcdTopologyStatus(
           @Size(max = 64)
           @JsonPropertyDescription("Reason of the condition DisruptionAllowed.")
           String reason,
-      @Required @Size(max = 1024) @JsonPropertyDescription("The answer in words.")
-          String message) {}
+      @Required @Size(max = 1024) @JsonPropertyDescription("The answer in words.") String message,
+      @Size(max = 40)
+          @JsonPropertyDescription(
+              "Do not use the answer after this time. It passes if the status cannot be written, for"
+                  + " example because the database is full.")
+          @Nullable String validUntil) {
+    /** An answer without a time. */
+    public Disruption(boolean allowed, List<String> nodes, String reason, String message) {
+      this(allowed, nodes, reason, message, null);
+    }
+
+    Disruption withoutReadings() {
+      return new Disruption(allowed, nodes, reason, message);
+    }
+  }
 
   /** The probe round that this status is based on. */
   public record Probe(
@@ -201,7 +217,8 @@ public record EtcdTopologyStatus(
       @JsonProperty("memberID")
           @Pattern("^[0-9a-f]{16}$")
           @JsonPropertyDescription(
-              "Member with the newest data among those that answer. Absent if none does.")
+              "Member with the highest applied index among those that answered and were not"
+                  + " corrupt. Absent if there was none.")
           @Nullable String memberId,
       @Size(max = 253) @JsonPropertyDescription("Its node, or its name, or its id.")
           @Nullable String member,
@@ -209,6 +226,10 @@ public record EtcdTopologyStatus(
           @Nullable Long raftTerm,
       @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Raft index of that member.")
           @Nullable Long raftIndex,
-      @Required @Size(max = 32) @JsonPropertyDescription("What a person has to do, in this order.")
+      @Required
+          @Size(max = 32)
+          @JsonPropertyDescription(
+              "What a person has to do, in this order. The lines after the first are commands for"
+                  + " a shell.")
           List<@Size(max = 2048) String> steps) {}
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Disruption;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -12,7 +13,6 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
-import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.EtcdReason;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -93,7 +93,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     boolean watched = source.duplicateOf(name).isEmpty();
     if (watched
         && seen.isEmpty()
-        && hasState(before)
+        && describes(before, topology)
         && sinceProbe(before).compareTo(KEEP_UNSEEN) < 0) {
       return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(FIRST_ROUNDS);
     }
@@ -178,8 +178,11 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     return status == null ? null : status.probe();
   }
 
-  private static boolean hasState(@Nullable EtcdTopologyStatus status) {
-    return status != null && status.state() != null;
+  /** After a change of the spec, the old status may be that of another etcd. */
+  private static boolean describes(@Nullable EtcdTopologyStatus status, EtcdTopology topology) {
+    return status != null
+        && status.state() != null
+        && topology.getMetadata().getGeneration().equals(status.observedGeneration());
   }
 
   private static @Nullable EtcdTopologyStatus writtenStatus(EtcdTopology topology) {
@@ -201,7 +204,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private static final class Observations extends SimpleInboundEventSource<EtcdTopology> {
     private final EtcdSource source;
     private Runnable stopListening = () -> {};
-    private final Map<String, List<Outlook>> outlooks = new ConcurrentHashMap<>();
+    private final Map<String, Disruption> answers = new ConcurrentHashMap<>();
 
     Observations(EtcdSource source) {
       super("etcd-prober");
@@ -221,8 +224,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     }
 
     private void observed(EtcdObservation seen) {
-      List<Outlook> now = source.factory(seen.topology()).outlooks(seen.view());
-      List<Outlook> before = outlooks.put(seen.topology(), now);
+      Disruption now = source.factory(seen.topology()).answer(seen);
+      Disruption before = answers.put(seen.topology(), now);
       // The first round is written only after the second one has confirmed it.
       if (seen.changed() || seen.firstConfirmed() || !now.equals(before)) {
         propagateEvent(new ResourceID(seen.topology()));

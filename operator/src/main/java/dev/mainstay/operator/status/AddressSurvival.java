@@ -14,6 +14,11 @@ public interface AddressSurvival {
   /** What happens to the virtual IPs if only the node with this name goes down now. */
   Outlook ifLost(String node);
 
+  /** The same if the nodes in {@code leaving} go down as well. */
+  default Outlook ifLost(String node, Set<String> leaving) {
+    return ifLost(node);
+  }
+
   /** Names of the nodes that may hold virtual IPs. They need not run a member of etcd. */
   default Set<String> nodes() {
     return Set.of();

@@ -36,6 +36,7 @@ public enum EtcdReason implements Reason {
   MEMBER_ISOLATED("MemberIsolated"),
   MEMBER_NO_LEADER("MemberNoLeader"),
   MEMBER_UNSTARTED("MemberUnstarted"),
+  LINK_BROKEN("LinkBroken"),
   RAFT_LAGGING("RaftLagging"),
   PARTIAL_OBSERVATION("PartialObservation"),
   // MembershipConsistent.
@@ -77,6 +78,12 @@ public enum EtcdReason implements Reason {
   ADDRESS_NOT_REDUNDANT("AddressNotRedundant"),
   ADDRESS_UNKNOWN("AddressUnknown"),
   QUORUM_UNKNOWN("QuorumUnknown"),
+  MEMBER_WITHOUT_NODE("MemberWithoutNode"),
+  NODE_CORDONED("NodeCordoned"),
+  ALARMS_UNKNOWN("AlarmsUnknown"),
+  LINKS_UNKNOWN("LinksUnknown"),
+  NODES_UNKNOWN("NodesUnknown"),
+  SETTLING("Settling"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.

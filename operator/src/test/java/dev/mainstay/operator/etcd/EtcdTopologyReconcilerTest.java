@@ -47,7 +47,7 @@ class EtcdTopologyReconcilerTest {
   void statusOfStableClusterIsWrittenOnceAMinute() {
     // Given
     Replica replica = new Replica(new SimulatedProber(SimulatedEtcd.withDown(3, 0)));
-    replica.rounds(10);
+    replica.rounds(20);
     int before = replica.writes;
 
     // When
@@ -62,12 +62,12 @@ class EtcdTopologyReconcilerTest {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     Replica replica = new Replica(new SimulatedProber(sim));
-    replica.rounds(10);
+    replica.rounds(20);
     int before = replica.writes;
 
     // When
     for (int i = 1; i <= 5 * ROUNDS_A_MINUTE; i++) {
-      sim.spaces.put(0, new Space((200L + i) << 20, 190L << 20, 2L << 30));
+      sim.spaces.put(0, new Space((200L + i) << 20, (190L + i) << 20, 2L << 30));
       sim.applied.put(0, 100L + i);
       sim.applied.put(1, 100L + i);
       sim.applied.put(2, 100L + i);
@@ -84,7 +84,7 @@ class EtcdTopologyReconcilerTest {
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.performance = Pages.nominal(3);
     Replica replica = new Replica(new SimulatedProber(sim));
-    replica.rounds(10);
+    replica.rounds(20);
     int before = replica.writes;
 
     // When
@@ -98,24 +98,27 @@ class EtcdTopologyReconcilerTest {
   }
 
   @Test
-  void lostMemberIsWrittenAtOnceAndOnlyOnce() {
+  void lostMemberIsWrittenOnceForEachConsequence() {
     // Given
     SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
     Replica replica = new Replica(prober);
-    replica.rounds(10);
+    replica.rounds(20);
     int before = replica.writes;
 
-    // When: the fault tolerance changes after two rounds, the state after the hold time
+    // When: the answer changes at once, the number after two rounds, the state after the hold time
     prober.sim.set(2, Fate.DOWN);
-    replica.rounds(2);
+    replica.rounds(1);
+    List<String> safe = replica.status().disruption().nodes();
+    replica.rounds(1);
     Integer soon = replica.status().quorum().faultToleranceNow();
     int number = replica.writes - before;
     replica.rounds(8);
 
     // Then
     assertThat(soon).isZero();
-    assertThat(number).isEqualTo(1);
-    assertThat(replica.writes - before).isEqualTo(2);
+    assertThat(safe).containsExactly("cp-3");
+    assertThat(number).isEqualTo(2);
+    assertThat(replica.writes - before).isEqualTo(3);
     assertThat(replica.status().state()).isEqualTo(State.AtRisk);
     assertThat(replica.events).containsExactly("normal Healthy", "warning AtRisk");
   }
@@ -251,6 +254,24 @@ class EtcdTopologyReconcilerTest {
   }
 
   @Test
+  void answerIsNotKeptAfterChangeOfSpec() {
+    // Given
+    Replica old = new Replica(new SimulatedProber(SimulatedEtcd.withDown(3, 0)));
+    old.rounds(20);
+    Replica next = new Replica(new SimulatedProber(SimulatedEtcd.withDown(3, 0)));
+    next.stored = old.stored;
+    next.generation = 2;
+
+    // When
+    next.reconcile();
+
+    // Then
+    assertThat(old.status().disruption().allowed()).isTrue();
+    assertThat(next.status().disruption().nodes()).isEmpty();
+    assertThat(next.status().members()).isNull();
+  }
+
+  @Test
   void newLeaderWritesDespiteProbeTimeInTheFuture() {
     // Given
     SimulatedProber ahead = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
@@ -263,8 +284,8 @@ class EtcdTopologyReconcilerTest {
     // When
     next.rounds(5 * ROUNDS_A_MINUTE);
 
-    // Then
-    assertThat(next.writes).isBetween(4, 6);
+    // Then: once a minute, and once when the nodes become safe
+    assertThat(next.writes).isBetween(5, 7);
     assertThat(Instant.parse(next.status().probe().time()))
         .isBefore(SimulatedEtcd.START.plusSeconds(600));
   }
@@ -293,6 +314,7 @@ class EtcdTopologyReconcilerTest {
     boolean paused;
     boolean conflict;
     int writes;
+    long generation = 1;
     long next;
     @Nullable EtcdTopologyStatus stored;
 
@@ -310,6 +332,7 @@ class EtcdTopologyReconcilerTest {
 
     void reconcile() {
       EtcdTopology topology = SimulatedProber.topology(stored, paused);
+      topology.getMetadata().setGeneration(generation);
       next = reconciler.reconcile(topology, this::write).getScheduleDelay().orElse(0L);
     }
 

@@ -65,6 +65,7 @@ public final class SimulatedProber implements EtcdSource {
               List.of(),
               true,
               second);
+      factory.observed(latest);
       listener.accept(latest);
     }
     return this;

@@ -3,6 +3,7 @@ package dev.mainstay.operator.training;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
+import dev.mainstay.operator.etcd.client.FakeMetricsPort;
 import dev.mainstay.operator.etcd.client.TestTls;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -23,6 +24,7 @@ public final class StandInCluster implements AutoCloseable {
   private final ObjectStore objects = new ObjectStore();
   private final StandInApiServer api;
   private final FakeEtcd etcd;
+  private final FakeMetricsPort etcdMetrics;
   private final StandInNodes nodes;
   private final int httpPort;
 
@@ -38,8 +40,10 @@ public final class StandInCluster implements AutoCloseable {
     this.folder = folder;
     api = new StandInApiServer(objects, TestTls.server());
     etcd = FakeEtcd.of(Collections.nCopies(count, FakeEtcd.Mode.UP).toArray(FakeEtcd.Mode[]::new));
+    etcdMetrics = new FakeMetricsPort(count);
     nodes = new StandInNodes(objects, count, api.port(), etcd.port());
     TestTls.place(Files.createDirectories(folder.resolve("etcd")), "ca", "client", "client");
+    Files.writeString(folder.resolve("etcd/..layout"), "KUBEADM");
     Files.writeString(folder.resolve("token"), "none");
     try (var socket = new ServerSocket(0)) {
       httpPort = socket.getLocalPort();
@@ -86,6 +90,7 @@ public final class StandInCluster implements AutoCloseable {
         Map.entry("MAINSTAY_API_PORT", String.valueOf(api.port())),
         Map.entry("MAINSTAY_STATE_DIR", folder.resolve("state").toString()),
         Map.entry("MAINSTAY_ETCD_CERT_DIR", folder.resolve("etcd").toString()),
+        Map.entry("MAINSTAY_ETCD_METRICS_PORT", String.valueOf(etcdMetrics.port())),
         Map.entry("KUBERNETES_AUTH_TRYKUBECONFIG", "false"), // it would name a real cluster
         Map.entry("KUBERNETES_SERVICE_HOST", "127.0.0.1"),
         Map.entry("KUBERNETES_SERVICE_PORT", String.valueOf(api.port())),
@@ -119,5 +124,6 @@ public final class StandInCluster implements AutoCloseable {
     api.close();
     nodes.close();
     etcd.close();
+    etcdMetrics.close();
   }
 }

@@ -37,9 +37,14 @@ public final class FaultTolerance implements AddressSurvival {
 
   @Override
   public Outlook ifLost(String node) {
+    return ifLost(node, Set.of());
+  }
+
+  @Override
+  public Outlook ifLost(String node, Set<String> leaving) {
     Outlook worst = Outlook.SURVIVES;
     for (String endpoint : observer.endpoints()) {
-      Outlook outlook = ifLost(endpoint, observer.view(endpoint), node, clock.instant());
+      Outlook outlook = ifLost(endpoint, observer.view(endpoint), node, leaving, clock.instant());
       if (outlook.survives() == Truth.FALSE) {
         return outlook;
       }
@@ -60,12 +65,18 @@ public final class FaultTolerance implements AddressSurvival {
    * endpoint can always be lost.
    */
   static Outlook ifLost(String endpoint, EndpointView view, String node, Instant now) {
+    return ifLost(endpoint, view, node, Set.of(), now);
+  }
+
+  /** The same if the nodes in {@code leaving} are lost as well. */
+  static Outlook ifLost(
+      String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
     if (!view.nodes().isEmpty() && !view.nodes().containsKey(node)) {
       return Outlook.SURVIVES;
     }
     List<Optional<NodeReport>> others =
         view.nodes().values().stream()
-            .filter(sight -> !sight.node().equals(node))
+            .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
             .map(sight -> sight.fresh(now))
             .toList();
     List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();

@@ -9,18 +9,42 @@ import java.util.Set;
  * @param memberId the id on the page
  * @param histograms latencies since its start; only complete ones, always including {@link
  *     Latency.Kind#WAL_FSYNC}
- * @param quota the size in bytes at which the member refuses writes; 0 if the page does not tell it
- * @param activePeers ids of the members that it is connected with
+ * @param quota the size in bytes at which the member refuses writes; negative if there is no limit,
+ *     and 0 if the page does not tell it
+ * @param activePeers ids of the members that it is connected with. etcd notices only after minutes
+ *     that the packets of a connection are dropped
  */
 public record MemberMetrics(
-    long memberId, Map<Latency, Histogram> histograms, long quota, Set<Long> activePeers) {
+    long memberId,
+    Map<Latency, Histogram> histograms,
+    long quota,
+    Set<Long> activePeers,
+    Traffic traffic) {
   public MemberMetrics {
     histograms = Map.copyOf(histograms);
     activePeers = Set.copyOf(activePeers);
   }
 
+  /** A page without traffic. */
+  public MemberMetrics(
+      long memberId, Map<Latency, Histogram> histograms, long quota, Set<Long> activePeers) {
+    this(memberId, histograms, quota, activePeers, new Traffic(Map.of(), 0));
+  }
+
   /** A page with nothing but latencies. */
   public MemberMetrics(long memberId, Map<Latency, Histogram> histograms) {
     this(memberId, histograms, 0, Set.of());
+  }
+
+  /**
+   * Bytes between this member and the others since its start.
+   *
+   * @param sent by id of the receiver, including heartbeats
+   * @param heartbeats received from all members together, because these messages name no sender
+   */
+  public record Traffic(Map<Long, Long> sent, long heartbeats) {
+    public Traffic {
+      sent = Map.copyOf(sent);
+    }
   }
 }

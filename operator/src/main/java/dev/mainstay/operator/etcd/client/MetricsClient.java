@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code /metrics} from the client port, over HTTP/1.1 with mutual TLS. Thread-safe. */
+/** Reads pages of metrics over HTTP/1.1; from the client port with mutual TLS. Thread-safe. */
 final class MetricsClient implements AutoCloseable {
   private final Executor threads;
   private volatile @Nullable HttpClient http;
@@ -29,11 +29,19 @@ final class MetricsClient implements AutoCloseable {
   }
 
   /** Uses these credentials from now on. Requests with the old ones are cancelled. */
-  synchronized void use(SSLContext tls) {
+  void use(SSLContext tls) {
+    open(HttpClient.newBuilder().sslContext(tls));
+  }
+
+  /** For plain HTTP. */
+  void useNoCredentials() {
+    open(HttpClient.newBuilder());
+  }
+
+  private synchronized void open(HttpClient.Builder builder) {
     close();
     http =
-        HttpClient.newBuilder()
-            .sslContext(tls)
+        builder
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .executor(threads)
@@ -42,14 +50,20 @@ final class MetricsClient implements AutoCloseable {
 
   /** {@code timeout} covers everything from the connection to the last byte. */
   MemberMetrics read(URI clientUrl, Duration timeout) throws EtcdCallException {
+    return read(
+        HttpRequest.newBuilder(clientUrl.resolve("/metrics")).build(),
+        timeout,
+        new MetricsParser());
+  }
+
+  MemberMetrics read(HttpRequest request, Duration timeout, MetricsParser parser)
+      throws EtcdCallException {
     HttpClient client = http;
     if (client == null) {
       throw new EtcdCallException(Failure.CREDENTIALS_MISSING, "no credentials", null);
     }
     CompletableFuture<HttpResponse<MemberMetrics>> answer =
-        client.sendAsync(
-            HttpRequest.newBuilder(clientUrl.resolve("/metrics")).build(),
-            head -> new Page(head.statusCode()));
+        client.sendAsync(request, head -> new Page(head.statusCode(), parser));
     try {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).body();
     } catch (TimeoutException e) {
@@ -83,13 +97,14 @@ final class MetricsClient implements AutoCloseable {
     private static final int MAX_BYTES = 4 << 20;
 
     private final int status;
-    private final MetricsParser parser = new MetricsParser();
+    private final MetricsParser parser;
     private final CompletableFuture<MemberMetrics> result = new CompletableFuture<>();
     private @Nullable Subscription subscription;
     private long bytes;
 
     /** {@code status}: HTTP status of the response. */
-    Page(int status) {
+    Page(int status, MetricsParser parser) {
+      this.parser = parser;
       this.status = status;
     }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.client;
 
 import dev.mainstay.operator.etcd.client.Latency.Kind;
+import dev.mainstay.operator.etcd.client.MemberMetrics.Traffic;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +32,8 @@ final class MetricsParser {
   /** Sixteen other members with sixteen buckets each, and those of the disk, make about 300. */
   private static final int MAX_BUCKETS = 1000;
 
-  private static final int MAX_PEERS = 32;
+  /** The page also has the members that were removed since the start. */
+  private static final int MAX_PEERS = 256;
 
   private static final String NUMBER = "[0-9]{1,17}(?:\\.[0-9]{1,17})?(?:e[+-][0-9]{1,2})?";
   private static final Pattern BUCKET =
@@ -40,10 +43,16 @@ final class MetricsParser {
   private static final Pattern ID =
       Pattern.compile("etcd_server_id\\{server_id=\"([0-9a-f]{1,16})\"\\} 1");
   private static final Pattern QUOTA =
-      Pattern.compile("etcd_server_quota_backend_bytes (%s)".formatted(NUMBER));
+      Pattern.compile("etcd_server_quota_backend_bytes (-?%s)".formatted(NUMBER));
   private static final Pattern ACTIVE_PEER =
       Pattern.compile(
-          "etcd_network_active_peers\\{Local=\"[0-9a-f]{1,16}\",Remote=\"([0-9a-f]{1,16})\"\\} 1");
+          "etcd_network_active_peers\\{Local=\"[0-9a-f]{1,16}\",Remote=\"([0-9a-f]{1,16})\"\\} [1-9]");
+  private static final Pattern SENT =
+      Pattern.compile(
+          "etcd_network_peer_sent_bytes_total\\{To=\"([0-9a-f]{1,16})\"\\} (%s)".formatted(NUMBER));
+  private static final Pattern HEARTBEATS =
+      Pattern.compile(
+          "etcd_network_peer_received_bytes_total\\{From=\"0\"\\} (%s)".formatted(NUMBER));
   private static final Map<String, Kind> KINDS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::metric, Function.identity()));
 
@@ -54,6 +63,18 @@ final class MetricsParser {
   private long quota;
   private final Set<Long> activePeers = new HashSet<>();
   private final Map<Latency, SortedMap<Double, Long>> found = new HashMap<>();
+  private final Map<Long, Long> sent = new HashMap<>();
+  private long heartbeats;
+  private final Consumer<String> kept;
+
+  MetricsParser() {
+    this(line -> {});
+  }
+
+  /** {@code kept} gets the lines that were used. As a page, they give the same result. */
+  MetricsParser(Consumer<String> kept) {
+    this.kept = kept;
+  }
 
   /** Takes the next bytes. They may end anywhere. */
   void accept(ByteBuffer bytes) {
@@ -61,7 +82,10 @@ final class MetricsParser {
       byte b = bytes.get();
       if (b == '\n') {
         if (length <= MAX_LINE && length > 0 && line[0] == 'e') {
-          line(new String(line, 0, length, StandardCharsets.ISO_8859_1));
+          String text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
+          if (use(text)) {
+            kept.accept(text);
+          }
         }
         length = 0;
       } else if (length < MAX_LINE) {
@@ -85,39 +109,55 @@ final class MetricsParser {
     if (memberId == 0 || !complete.containsKey(new Latency(Kind.WAL_FSYNC, 0))) {
       throw new IOException("the metrics are not those of an etcd member");
     }
-    return new MemberMetrics(memberId, complete, quota, activePeers);
+    return new MemberMetrics(memberId, complete, quota, activePeers, new Traffic(sent, heartbeats));
   }
 
-  private void line(String text) {
-    Matcher id = ID.matcher(text);
-    if (id.matches()) {
-      memberId = Long.parseUnsignedLong(id.group(1), 16);
-      return;
+  /** Returns whether the line was needed. Most lines are not, and get no further than a prefix. */
+  private boolean use(String text) {
+    if (text.startsWith("etcd_server_")) {
+      return read(ID, text, m -> memberId = id(m.group(1)))
+          || read(QUOTA, text, m -> quota = number(m.group(1)));
     }
-    Matcher limit = QUOTA.matcher(text);
-    if (limit.matches()) {
-      quota = (long) Double.parseDouble(limit.group(1));
-      return;
+    if (text.startsWith("etcd_network_") && activePeers.size() + sent.size() < MAX_PEERS) {
+      return read(ACTIVE_PEER, text, m -> activePeers.add(id(m.group(1))))
+          || read(SENT, text, m -> sent.put(id(m.group(1)), number(m.group(2))))
+          || read(HEARTBEATS, text, m -> heartbeats = number(m.group(1)))
+          || bucket(text);
     }
-    Matcher peer = ACTIVE_PEER.matcher(text);
-    if (peer.matches() && activePeers.size() < MAX_PEERS) {
-      activePeers.add(Long.parseUnsignedLong(peer.group(1), 16));
-      return;
+    return text.startsWith("etcd_disk_") && bucket(text);
+  }
+
+  private static boolean read(Pattern pattern, String text, Consumer<Matcher> take) {
+    Matcher matcher = pattern.matcher(text);
+    boolean matches = matcher.matches();
+    if (matches) {
+      take.accept(matcher);
     }
+    return matches;
+  }
+
+  private boolean bucket(String text) {
     Matcher bucket = BUCKET.matcher(text);
     Kind kind = bucket.matches() ? KINDS.get(bucket.group(1)) : null;
     if (kind == null || buckets >= MAX_BUCKETS) {
-      return;
+      return false;
     }
     buckets++;
     String to = bucket.group(2);
     String bound = bucket.group(3);
     found
-        .computeIfAbsent(
-            new Latency(kind, to == null ? 0 : Long.parseUnsignedLong(to, 16)),
-            latency -> new TreeMap<>())
+        .computeIfAbsent(new Latency(kind, to == null ? 0 : id(to)), latency -> new TreeMap<>())
         .put(
             bound.equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(bound),
-            (long) Double.parseDouble(bucket.group(4)));
+            number(bucket.group(4)));
+    return true;
+  }
+
+  private static long id(String hex) {
+    return Long.parseUnsignedLong(hex, 16);
+  }
+
+  private static long number(String text) {
+    return (long) Double.parseDouble(text);
   }
 }

@@ -59,6 +59,7 @@ public record EtcdObservation(
             .toList(),
         view.troubles().published(),
         view.troubles().alarms(),
+        view.links().broken(),
         view.latest().performance().verdicts(),
         view.orphans().size(),
         view.stuckLearners().size(),

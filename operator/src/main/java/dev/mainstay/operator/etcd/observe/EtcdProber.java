@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.observe;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.Performance;
@@ -16,7 +17,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,12 +73,23 @@ public final class EtcdProber implements AutoCloseable {
       Clock clock,
       LongSupplier nanos,
       ProbeTimes times) {
+    this(targets, client, MetricsDetour.NONE, clock, nanos, times);
+  }
+
+  /** The same with a {@code detour} for members that have no metrics on the client port. */
+  public EtcdProber(
+      Supplier<EtcdTargets> targets,
+      EtcdClient client,
+      MetricsDetour detour,
+      Clock clock,
+      LongSupplier nanos,
+      ProbeTimes times) {
     this.targets = targets;
     this.client = client;
     this.clock = clock;
     this.nanos = nanos;
     this.times = times;
-    this.metrics = new MetricsReader(client, times.metricsInterval(), nanos, threads);
+    this.metrics = new MetricsReader(client, detour, times, nanos, threads);
   }
 
   /** Continues with the knowledge of an earlier process. Call it before {@link #start}. */
@@ -146,10 +157,18 @@ public final class EtcdProber implements AutoCloseable {
     String problem = credentialProblem();
     Map<String, URI> addresses = problem.isEmpty() ? addresses(now, before) : Map.of();
     List<Answer> answers = answers(addresses, last, counter);
-    Performance performance = metrics.next(answering(addresses, answers), time);
+    Performance performance =
+        metrics.next(MetricsReader.Target.of(addresses, answers, now.nodes(), before), time);
     var round =
         new Round(
-            time, now.nodes(), now.apiReachable(), answers, now.zones(), problem, performance);
+            time,
+            now.nodes(),
+            now.apiReachable(),
+            answers,
+            now.zones(),
+            problem,
+            performance,
+            now.otherNodes());
     TopologyView view = TopologyFold.next(before, round, now.rules(times.hold()));
     boolean changed = last == null || !EtcdObservation.publishesTheSame(before, view);
     boolean second = last != null && !last.confirmed();
@@ -165,18 +184,6 @@ public final class EtcdProber implements AutoCloseable {
     EtcdObservation last = latest;
     List<Answer> answers = last == null ? List.of() : last.answers();
     return Addresses.of(now, before.latest().membership(), answers);
-  }
-
-  /** The URLs of the members that have just answered, by member id. */
-  private static Map<Long, URI> answering(Map<String, URI> addresses, List<Answer> answers) {
-    Map<Long, URI> members = new HashMap<>();
-    for (Answer answer : answers) {
-      URI url = addresses.get(answer.host());
-      if (answer.memberId() != 0 && url != null) {
-        members.putIfAbsent(answer.memberId(), url);
-      }
-    }
-    return members;
   }
 
   private String credentialProblem() {

@@ -2,90 +2,223 @@ package dev.mainstay.operator.etcd.observe;
 
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.quorum.Answer;
+import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
+import dev.mainstay.operator.etcd.quorum.Performance.Reading;
+import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the metrics of the members in the background, so that rounds never wait for them. For one
- * thread.
+ * Reads the metrics of the members in the background, so that a slow page does not hold up a round.
+ * Followers are read more often than the leader, because only their pages show the links between
+ * them. For one thread.
  */
 final class MetricsReader {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsReader.class);
 
+  /** Every second round at the default interval. */
+  private static final Duration FOLLOWERS = Duration.ofMillis(3500);
+
+  /** A page says nothing about links when it is older than one round and this. */
+  private static final Duration GRACE = Duration.ofSeconds(8);
+
+  /** A page takes milliseconds. One that is later counts in the next round. */
+  private static final Duration WAIT = Duration.ofMillis(200);
+
   /** After this many failures a member is asked less often, because it logs each failed request. */
   private static final int PATIENCE = 3;
 
-  private static final int SELDOM = 10;
-
   private final EtcdClient client;
-  private final Duration every;
+  private final MetricsDetour detour;
+  private final ProbeTimes times;
   private final LongSupplier nanos;
   private final Executor threads;
-  private final Queue<MemberMetrics> arrived = new ConcurrentLinkedQueue<>();
-  private final Map<Long, Integer> failures = new ConcurrentHashMap<>();
+  private final Map<Long, Source> sources = new HashMap<>();
   private Performance performance = Performance.NONE;
-  private long turn;
-  private long lastTurn;
 
-  /** {@code every}: time between two pages of a member. A page must arrive within a third of it. */
-  MetricsReader(EtcdClient client, Duration every, LongSupplier nanos, Executor threads) {
+  /**
+   * A member that answers.
+   *
+   * @param node address of the selected node that runs it; empty if there is none
+   */
+  record Target(URI url, String host, Optional<String> node, boolean leader) {
+    /** The members that have just answered, by id. {@code known} says where they run. */
+    static Map<Long, Target> of(
+        Map<String, URI> addresses,
+        List<Answer> answers,
+        List<NodeFact> nodes,
+        TopologyView known) {
+      Map<Long, @Nullable String> nodeNames = new HashMap<>();
+      known.latest().findings().forEach(f -> nodeNames.put(f.member().id(), f.node()));
+      Map<Long, Target> members = new HashMap<>();
+      for (Answer answer : answers) {
+        long id = answer.memberId();
+        URI url = addresses.get(answer.host());
+        if (id != 0 && url != null) {
+          Optional<String> node =
+              nodes.stream()
+                  .filter(
+                      n -> n.address().equals(answer.host()) || n.name().equals(nodeNames.get(id)))
+                  .map(NodeFact::address)
+                  .findFirst();
+          boolean leader = answer.status() != null && answer.status().leader() == id;
+          members.putIfAbsent(id, new Target(url, answer.host(), node, leader));
+        }
+      }
+      return members;
+    }
+  }
+
+  MetricsReader(
+      EtcdClient client,
+      MetricsDetour detour,
+      ProbeTimes times,
+      LongSupplier nanos,
+      Executor threads) {
     this.client = client;
-    this.every = every;
+    this.detour = detour;
+    this.times = times;
     this.nanos = nanos;
     this.threads = threads;
   }
 
-  /**
-   * Returns the current measurements, and starts to read the next pages if it is time. {@code
-   * members}: the URLs of the members that answer, by id.
-   */
-  Performance next(Map<Long, URI> members, Instant now) {
-    List<MemberMetrics> pages = new ArrayList<>();
-    for (MemberMetrics page = arrived.poll(); page != null; page = arrived.poll()) {
-      pages.add(page);
-    }
-    performance = Performance.next(performance, pages, now);
+  /** Reads the pages that are due, and returns the measurements. {@code members}: by id. */
+  Performance next(Map<Long, Target> members, Instant now) throws InterruptedException {
     long time = nanos.getAsLong();
-    if (!members.isEmpty() && (turn == 0 || time - lastTurn >= every.toNanos())) {
-      lastTurn = time;
-      turn++;
-      failures.keySet().retainAll(members.keySet());
-      members.forEach(this::start);
+    sources.keySet().retainAll(members.keySet());
+    List<Runnable> due = new ArrayList<>();
+    members.forEach(
+        (id, target) ->
+            sources.computeIfAbsent(id, Source::new).task(target, now, time).ifPresent(due::add));
+    var done = new CountDownLatch(due.size());
+    for (Runnable task : due) {
+      threads.execute(
+          () -> {
+            task.run();
+            done.countDown();
+          });
     }
-    return performance;
+    var _ = done.await(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    Map<Long, Reading> recent = new HashMap<>();
+    List<MemberMetrics> measurements = new ArrayList<>();
+    for (Source source : sources.values()) {
+      source.recent(time).ifPresent(reading -> recent.put(source.member, reading));
+      source.measurement().ifPresent(measurements::add);
+    }
+    performance = Performance.next(performance, measurements, now);
+    return performance.with(recent);
   }
 
-  private void start(long member, URI url) {
-    if (failures.getOrDefault(member, 0) < PATIENCE || turn % SELDOM == 0) {
-      threads.execute(() -> read(member, url));
-    }
-  }
+  /** {@code nanos}: when the page was asked for. */
+  private record Arrival(Reading reading, long nanos) {}
 
-  private void read(long member, URI url) {
-    try {
-      arrived.add(client.metrics(url, every.dividedBy(3)));
-      failures.remove(member);
-    } catch (EtcdCallException e) {
-      if (failures.merge(member, 1, Integer::sum) == 1) {
-        LOG.atInfo()
-            .addKeyValue("member", Member.hex(member))
-            .addKeyValue("error", e.getMessage())
-            .log("metrics of an etcd member cannot be read; disk and network times are not known");
+  /** The pages of one member. At most one request runs at a time. */
+  private final class Source {
+    private final long member;
+    private volatile boolean running;
+    private volatile @Nullable Arrival newest;
+    private volatile int failures;
+    private volatile boolean detoured;
+    private @Nullable Long asked;
+    private @Nullable Arrival measured;
+
+    Source(long member) {
+      this.member = member;
+    }
+
+    Optional<Runnable> task(Target target, Instant now, long time) {
+      boolean seldom = failures >= PATIENCE || (target.leader() && failures == 0);
+      Duration every = seldom ? times.metricsInterval() : FOLLOWERS;
+      if (running
+          || (asked != null
+              && time - asked < Math.min(every.toNanos(), times.metricsInterval().toNanos()))) {
+        return Optional.empty();
       }
+      asked = time;
+      running = true;
+      return Optional.of(() -> read(target, now, time));
+    }
+
+    Optional<Reading> recent(long time) {
+      return Optional.ofNullable(newest)
+          .filter(page -> time - page.nanos() <= times.interval().plus(GRACE).toNanos())
+          .map(Arrival::reading);
+    }
+
+    /** The page for the next measurement of disk and network, if it is time for one. */
+    Optional<MemberMetrics> measurement() {
+      Arrival page = newest;
+      if (page == null
+          || (measured != null
+              && page.nanos() - measured.nanos() < times.metricsInterval().toNanos())) {
+        return Optional.empty();
+      }
+      measured = page;
+      return Optional.of(page.reading().page());
+    }
+
+    private void read(Target target, Instant now, long time) {
+      try {
+        newest = new Arrival(new Reading(page(target), now), time);
+        failures = 0;
+      } catch (EtcdCallException e) {
+        int before = failures;
+        failures = Math.min(before + 1, PATIENCE);
+        if (before == 0) {
+          LOG.atInfo()
+              .addKeyValue("member", Member.hex(member))
+              .addKeyValue("error", e.getMessage())
+              .log("metrics of an etcd member cannot be read; its links and times are not known");
+        }
+      } finally {
+        running = false;
+      }
+    }
+
+    /** Begins with the way that worked last. */
+    private MemberMetrics page(Target target) throws EtcdCallException {
+      try {
+        return page(target, detoured);
+      } catch (EtcdCallException first) {
+        try {
+          MemberMetrics page = page(target, !detoured);
+          detoured = !detoured;
+          return page;
+        } catch (EtcdCallException second) {
+          throw new EtcdCallException(
+              Failure.UNREACHABLE, first.getMessage() + "; " + second.getMessage(), second);
+        }
+      }
+    }
+
+    private MemberMetrics page(Target target, boolean byDetour) throws EtcdCallException {
+      MemberMetrics page =
+          byDetour
+              ? detour.read(member, target.host(), target.node())
+              : client.metrics(target.url(), times.metricsInterval().dividedBy(3));
+      if (page.memberId() != member) {
+        throw new EtcdCallException(Failure.ERROR, "the metrics are those of another member", null);
+      }
+      return page;
     }
   }
 }

@@ -22,6 +22,8 @@ public enum Concern {
   /** The certificates of so many voters expire within a day that the quorum would be lost. */
   CERTIFICATES_ENDING(State.AtRisk),
   VOTER_MISSING(State.Degraded),
+  /** Two members that work cannot reach each other. */
+  LINK_BROKEN(State.Degraded),
   EVEN_VOTERS(State.Degraded),
   /** The number of voters is not the one that the resource expects. */
   OTHER_COUNT(State.Degraded),
@@ -55,17 +57,23 @@ public enum Concern {
    * belong to the members of this round.
    */
   static Set<Concern> of(
-      Assessment seen, Collection<MemberTrack> tracks, Ages ages, Rules rules, Instant now) {
+      Assessment seen,
+      Collection<MemberTrack> tracks,
+      Ages ages,
+      Links links,
+      Rules rules,
+      Instant now) {
     Set<Concern> found = EnumSet.noneOf(Concern.class);
     if (!seen.quorate()) {
       return found;
     }
     Quorum quorum = seen.quorum().orElseThrow();
     int margin = Math.max(0, quorum.margin());
-    put(found, BELOW_MINIMUM, margin < rules.minFaultTolerance());
+    put(found, BELOW_MINIMUM, links.tolerance(seen, margin) < rules.minFaultTolerance());
     put(found, CORRUPT, seen.alarmed(Alarm.Kind.CORRUPT));
-    put(found, ZONE_LOSS, rules.requireZoneTolerance() && zoneLoss(seen, quorum, margin));
+    put(found, ZONE_LOSS, rules.requireZoneTolerance() && zoneLoss(seen, links, quorum, margin));
     put(found, VOTER_MISSING, quorum.participating() < quorum.voters());
+    put(found, LINK_BROKEN, !links.broken().isEmpty() || !links.deaf().isEmpty());
     put(found, EVEN_VOTERS, quorum.voters() % 2 == 0 && !rules.allowEven());
     put(
         found,
@@ -108,9 +116,12 @@ public enum Concern {
   }
 
   /** Members without a zone count as one zone, because they may all be in the same. */
-  private static boolean zoneLoss(Assessment seen, Quorum quorum, int margin) {
+  private static boolean zoneLoss(Assessment seen, Links links, Quorum quorum, int margin) {
     return FailureDomain.zones(seen, seen.findings()).stream()
-        .anyMatch(zone -> zone.ifLost(OptionalInt.of(margin), quorum) != IfLost.QuorumKept);
+        .anyMatch(
+            zone ->
+                zone.ifLost(OptionalInt.of(margin), quorum) != IfLost.QuorumKept
+                    || links.prevents(seen, zone.members()));
   }
 
   private static boolean slow(Assessment seen, Kind kind) {

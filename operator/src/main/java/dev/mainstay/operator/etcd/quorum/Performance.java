@@ -20,13 +20,23 @@ import java.util.stream.Stream;
  * metrics are counters, so two pages are needed for a measurement. Immutable.
  *
  * @param members by unsigned id; members whose metrics were read recently
+ * @param recent by unsigned id, the newest page of a member if it is only seconds old
  */
-public record Performance(Map<Long, Measured> members) {
+public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent) {
   /** Before the first page was read. */
-  public static final Performance NONE = new Performance(Map.of());
+  public static final Performance NONE = new Performance(Map.of(), Map.of());
 
   public Performance {
     members = Map.copyOf(members);
+    recent = Map.copyOf(recent);
+  }
+
+  /** A page, with the time of the round that asked for it. */
+  public record Reading(MemberMetrics page, Instant at) {}
+
+  /** A copy with these recent pages. */
+  public Performance with(Map<Long, Reading> pages) {
+    return new Performance(members, pages);
   }
 
   /**
@@ -66,7 +76,7 @@ public record Performance(Map<Long, Measured> members) {
           (id, known) -> known == null ? new Measured(page, now, Map.of()) : known.next(page, now));
     }
     members.values().removeIf(m -> MemberTrack.heldFor(m.at(), now, Rules.MEASUREMENT_STALE));
-    return new Performance(members);
+    return new Performance(members, Map.of());
   }
 
   /** The last page of a member, with its quota and its peers. It is at most two minutes old. */

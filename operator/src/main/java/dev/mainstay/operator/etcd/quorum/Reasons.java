@@ -121,6 +121,7 @@ public final class Reasons {
               + (voters % 2 == 0
                   ? "remove the field, which takes only odd numbers."
                   : "correct the field.");
+      case LINK_BROKEN -> "Two members cannot reach each other: see MembersHealthy.";
       case VIEWS_DIFFER -> "Not all members tell the same member list.";
       case DUPLICATE_NAME -> "Two members have the same name.";
       case LEARNER_STUCK ->

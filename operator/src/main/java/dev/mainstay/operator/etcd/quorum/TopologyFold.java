@@ -50,7 +50,8 @@ public final class TopologyFold {
     int tolerance = median(before.tolerance(), before.rawTolerance(), rawTolerance);
     Leader leader = leader(before, seen, now);
     Ages ages = Ages.next(before, seen, leader, now);
-    Set<Concern> concerns = Concern.of(seen, tracks.values(), ages, rules, now);
+    Links links = Links.next(before.links(), seen, now);
+    Set<Concern> concerns = Concern.of(seen, tracks.values(), ages, links, rules, now);
     State raw = raw(seen, loss, concerns);
     // The results of the rounds may alternate, so that two equal ones never follow each other. If
     // none of them proves a quorum for long enough, a state that claims a quorum must end.
@@ -75,7 +76,10 @@ public final class TopologyFold {
         seen,
         Troubles.next(before.troubles(), concerns, seen),
         ages,
-        history(before, settled, seen, concerns));
+        history(before, settled, seen, concerns),
+        links,
+        Cordons.of(round),
+        rules.hold());
   }
 
   private static Map<Long, Instant> leaderless(TopologyView before, Round round) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param rawTolerance fault tolerance of the last round alone
  * @param lossPrecision how certain a lost quorum is; None unless it is lost
  * @param lastProven time of the last successful linearizable read; null if there was none
+ * @param hold see {@link Rules#hold()}
  */
 public record TopologyView(
     @Nullable Instant firstRound,
@@ -44,7 +45,10 @@ public record TopologyView(
     Assessment latest,
     Troubles troubles,
     Ages ages,
-    List<StateChange> history) {
+    List<StateChange> history,
+    Links links,
+    Cordons cordons,
+    Duration hold) {
   static final int NOT_KNOWN = Integer.MIN_VALUE;
 
   /** Before the first round. */
@@ -69,7 +73,10 @@ public record TopologyView(
         nothing,
         Troubles.NONE,
         Ages.NONE,
-        history);
+        history,
+        Links.NONE,
+        Cordons.NONE,
+        Rules.DEFAULT_HOLD);
   }
 
   public TopologyView {
@@ -103,7 +110,7 @@ public record TopologyView(
   /** Whether a member keeps up with the raft log, judged over the hold time. */
   public RaftLag lag(Finding finding) {
     MemberTrack track = tracks.get(finding.member().id());
-    if (track == null || time == null || !finding.good()) {
+    if (track == null || time == null || !finding.good() || finding.status() == null) {
       return RaftLag.Unknown;
     }
     if (!MemberTrack.heldFor(track.behindSince(), time, Rules.DEFAULT_HOLD)) {
@@ -156,6 +163,12 @@ public record TopologyView(
    * neither is proven.
    */
   public OptionalInt faultToleranceNow() {
+    OptionalInt spare = spareVoters();
+    return spare.isEmpty() ? spare : OptionalInt.of(links.tolerance(latest, spare.getAsInt()));
+  }
+
+  /** The fault tolerance if all links worked. */
+  private OptionalInt spareVoters() {
     Optional<Quorum> quorum = quorum();
     if (quorum.isEmpty()) {
       return OptionalInt.empty();
@@ -182,7 +195,8 @@ public record TopologyView(
       return now;
     }
     Quorum quorum = quorum().orElseThrow();
-    int most = quorum.margin() + count(Vote.UNKNOWN);
+    int known = links.broken().isEmpty() ? quorum.margin() : now.getAsInt();
+    int most = known + count(Vote.UNKNOWN);
     return OptionalInt.of(Math.max(now.getAsInt(), Math.min(most, quorum.nominal())));
   }
 
@@ -193,9 +207,11 @@ public record TopologyView(
 
   /** Whether the quorum is certain to survive if all these members fail at once. */
   public IfLost ifLost(List<Finding> lost) {
-    return quorum()
-        .map(q -> FailureDomain.ifLost(lost, faultToleranceNow(), q))
-        .orElse(IfLost.Unknown);
+    IfLost byNumber =
+        quorum().map(q -> FailureDomain.ifLost(lost, spareVoters(), q)).orElse(IfLost.Unknown);
+    return byNumber == IfLost.QuorumKept && links.prevents(latest, lost)
+        ? IfLost.QuorumLost
+        : byNumber;
   }
 
   /** The zones of the published members, ascending by name. Members without a zone come first. */

@@ -2,20 +2,25 @@ package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
-import dev.mainstay.api.v1alpha1.MemberStatus.IfLost;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.report.DisruptionRule.Objection;
+import dev.mainstay.operator.etcd.report.DisruptionRule.Ruling;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Truth;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,142 +36,159 @@ record Disruption(
   private static final int MAX_MESSAGE = 1024;
 
   Disruption {
+    message = Excerpt.cut(message, MAX_MESSAGE);
     nodes = List.copyOf(nodes);
     safeMembers = Set.copyOf(safeMembers);
   }
 
   /** For the time in which the state of etcd is not known. */
   static Disruption unknown(String why) {
-    return new Disruption(
-        Truth.UNKNOWN,
-        EtcdReason.QUORUM_UNKNOWN,
-        "No node may be taken down: " + why,
-        List.of(),
-        Set.of());
+    return none(Truth.UNKNOWN, EtcdReason.QUORUM_UNKNOWN, why);
   }
 
-  static Disruption of(TopologyView view, AddressSurvival addresses) {
+  /** For a round that is so old that the next one is overdue. */
+  static Disruption overdue() {
+    return none(
+        Truth.UNKNOWN,
+        EtcdReason.STALE_OBSERVATION,
+        "the next round of probes is overdue. Check the operator's pods.");
+  }
+
+  /** {@code steady}: what all recent rounds have proven. */
+  static Disruption of(TopologyView view, AddressSurvival addresses, Evidence steady) {
+    return forbidden(view).orElseGet(() -> of(view, new DisruptionRule(view, addresses, steady)));
+  }
+
+  /** The answer if it is the same for every node, whatever the numbers say. */
+  static Optional<Disruption> forbidden(TopologyView view) {
     if (view.state() == State.SplitBrain) {
       return refused(EtcdReason.CLUSTER_ID_MISMATCH, "members of different clusters answer.");
     }
     if (view.troubles().alarmed(Alarm.Kind.CORRUPT)) {
       return refused(EtcdReason.CORRUPT, "the data of a member is corrupted.");
     }
-    if (view.faultToleranceNow().isEmpty()) {
-      return unknown("whether etcd has a quorum is not known.");
+    if (view.troubles().alarmed(Alarm.Kind.NOSPACE)) {
+      return refused(
+          EtcdReason.NO_SPACE, "the database is full and takes no writes. Free the space first.");
     }
-    return new Weighing(view, addresses).result();
+    boolean known =
+        view.state() == State.QuorumLost
+            || (view.faultToleranceNow().isPresent() && view.raw() != State.Unknown);
+    return known
+        ? Optional.empty()
+        : Optional.of(unknown("whether etcd has a quorum is not known."));
   }
 
-  private static Disruption refused(EtcdReason reason, String why) {
+  private static Optional<Disruption> refused(EtcdReason reason, String why) {
+    return Optional.of(none(Truth.FALSE, reason, why));
+  }
+
+  private static Disruption none(Truth allowed, EtcdReason reason, String why) {
     return new Disruption(
-        Truth.FALSE, reason, "No node may be taken down: " + why, List.of(), Set.of());
+        allowed, reason, "No node may be taken down: " + why, List.of(), Set.of());
   }
 
-  EtcdTopologyStatus.Disruption toStatus() {
+  EtcdTopologyStatus.Disruption toStatus(@Nullable Instant validUntil) {
     return new EtcdTopologyStatus.Disruption(
-        allowed == Truth.TRUE, nodes, reason.text(), Excerpt.cut(message, MAX_MESSAGE));
+        allowed == Truth.TRUE,
+        nodes,
+        reason.text(),
+        message,
+        validUntil == null ? null : MemberStatuses.text(validUntil));
   }
 
-  /** Judges every node, and every member that no known node runs, one after the other. */
-  private static final class Weighing {
-    private final TopologyView view;
-    private final AddressSurvival addresses;
-    private final Set<String> safe = new TreeSet<>();
-    private final Set<String> safeTitles = new TreeSet<>();
-    private final Set<Long> safeMembers = new TreeSet<>();
-    private final Set<String> quorumNeeds = new TreeSet<>();
-    private final Set<String> addressNeeds = new TreeSet<>();
-    private final Set<String> addressUnknown = new TreeSet<>();
-    private final Set<String> whys = new TreeSet<>();
-
-    Weighing(TopologyView view, AddressSurvival addresses) {
-      this.view = view;
-      this.addresses = addresses;
+  private static Disruption of(TopologyView view, DisruptionRule rule) {
+    TreeMap<Objection, List<Ruling>> rulings =
+        rule.rulings().stream()
+            .collect(Collectors.groupingBy(Ruling::objection, TreeMap::new, Collectors.toList()));
+    Objection worst = rulings.firstKey();
+    List<Ruling> safe = rulings.getOrDefault(Objection.NONE, List.of());
+    List<String> sentences = new ArrayList<>();
+    if (worst != Objection.NONE) {
+      sentences.add(
+          safe.isEmpty()
+              ? "None of them may be taken down now."
+              : "Only " + titles(safe, " or ") + " may be taken down now.");
+      rulings.remove(Objection.NONE);
     }
+    rulings.forEach((objection, same) -> sentences.add(sentence(objection, same, view, rule)));
+    return new Disruption(
+        worst.allowed,
+        worst.reason,
+        String.join(" ", sentences),
+        safe.stream().flatMap(ruling -> Stream.ofNullable(ruling.node())).toList(),
+        safe.stream().flatMap(ruling -> ruling.members().stream()).collect(Collectors.toSet()));
+  }
 
-    Disruption result() {
-      // With an external etcd, the nodes that hold the virtual IPs run no member. They are judged
-      // too.
-      Set<String> nodes = new TreeSet<>(addresses.nodes());
-      view.latest().nodes().stream().map(NodeFact::name).forEach(nodes::add);
-      view.findings().stream().map(Finding::node).filter(n -> n != null).forEach(nodes::add);
-      nodes.forEach(node -> weigh(node, node, membersOn(node)));
-      view.findings().stream()
-          .filter(f -> f.node() == null)
-          .forEach(f -> weigh(null, f.title(), List.of(f)));
-      return new Disruption(allowed(), reason(), message(), List.copyOf(safe), safeMembers);
-    }
+  private static String sentence(
+      Objection objection, List<Ruling> rulings, TopologyView view, DisruptionRule rule) {
+    String titles = titles(rulings, ", ");
+    return switch (objection) {
+      case NONE -> "Any one of them may be taken down now: %s.".formatted(titles);
+      case QUORUM -> "The quorum needs %s.".formatted(titles);
+      case UNMATCHED ->
+          ("The quorum may need %s, because no node has the name or an address of these members:"
+                  + " %s.")
+              .formatted(titles, members(view, f -> f.node() == null && f.good()));
+      case LINK_BROKEN ->
+          "The quorum needs %s, because %s. Check port 2380 between them."
+              .formatted(titles, view.links().describe(view.latest()));
+      case CORDON ->
+          "The quorum needs %s while these nodes are cordoned: %s. Uncordon a node that stays."
+              .formatted(titles, String.join(", ", rule.leaving()));
+      case ADDRESS, ADDRESS_UNKNOWN ->
+          "The virtual IPs may need %s: %s.".formatted(titles, addressProblems(rulings));
+      case ALARMS_UNKNOWN -> MemberConditions.NO_STATUS;
+      case LINKS_UNKNOWN ->
+          "The quorum may need %s, because the links between the other members are not known.%s"
+              .formatted(titles, linkProblems(view));
+      case NODES_UNKNOWN -> "No API server answers, so it is not known which nodes are cordoned.";
+      case SETTLING ->
+          "Wait for %s: everything must have been well for %d s."
+              .formatted(titles, RecentRounds.PERIOD.toSeconds());
+    };
+  }
 
-    private List<Finding> membersOn(String node) {
-      return view.findings().stream().filter(f -> node.equals(f.node())).toList();
-    }
+  private static String addressProblems(List<Ruling> rulings) {
+    return rulings.stream()
+        .flatMap(ruling -> ruling.outlooks().stream())
+        .filter(outlook -> outlook.survives() != Truth.TRUE)
+        .map(Outlook::message)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining("; "));
+  }
 
-    private void weigh(@Nullable String node, String title, List<Finding> members) {
-      Outlook address = node == null ? Outlook.SURVIVES : addresses.ifLost(node);
-      if (view.ifLost(members) != IfLost.QuorumKept) {
-        quorumNeeds.add(title);
-        return;
-      }
-      switch (address.survives()) {
-        case TRUE -> {
-          members.forEach(f -> safeMembers.add(f.member().id()));
-          safeTitles.add(title);
-          if (node != null) {
-            safe.add(node);
-          }
-        }
-        case FALSE -> {
-          addressNeeds.add(title);
-          whys.add(address.message());
-        }
-        case UNKNOWN -> {
-          addressUnknown.add(title);
-          whys.add(address.message());
-        }
-      }
-    }
+  private static String linkProblems(TopologyView view) {
+    Set<Long> read = view.latest().performance().recent().keySet();
+    String unread =
+        members(
+            view,
+            f ->
+                f.good()
+                    && f.member().id() != view.latest().leaderId()
+                    && !read.contains(f.member().id()));
+    String deaf = members(view, f -> view.links().deaf().contains(f.member().id()));
+    return (deaf.isEmpty() ? "" : " Not all heartbeats arrive at " + deaf + ": check port 2380.")
+        + (unread.isEmpty()
+            ? ""
+            : " The metrics of "
+                + unread
+                + " cannot be read; the operator's log has the error. Start etcd with"
+                + " --listen-metrics-urls=http://127.0.0.1:2381. Where no replica of the operator"
+                + " runs beside it, use the member's address there (k3s and RKE2:"
+                + " etcd-expose-metrics).");
+  }
 
-    private Truth allowed() {
-      return quorumNeeds.isEmpty() && addressNeeds.isEmpty()
-          ? addressUnknown.isEmpty() ? Truth.TRUE : Truth.UNKNOWN
-          : Truth.FALSE;
-    }
+  private static String members(TopologyView view, Predicate<Finding> wanted) {
+    return MemberConditions.titles(view.latest().findings().stream().filter(wanted).toList());
+  }
 
-    private EtcdReason reason() {
-      return !quorumNeeds.isEmpty()
-          ? EtcdReason.TOLERANCE_EXHAUSTED
-          : !addressNeeds.isEmpty()
-              ? EtcdReason.ADDRESS_NOT_REDUNDANT
-              : !addressUnknown.isEmpty()
-                  ? EtcdReason.ADDRESS_UNKNOWN
-                  : EtcdReason.TOLERANCE_AVAILABLE;
-    }
-
-    private String message() {
-      List<String> sentences = new ArrayList<>();
-      if (allowed() == Truth.TRUE) {
-        sentences.add(
-            "Any one of them may be taken down now: "
-                + String.join(", ", safeTitles)
-                + ". The links between followers are not checked.");
-      } else {
-        sentences.add(
-            safeTitles.isEmpty()
-                ? "None of them may be taken down now."
-                : "Only " + String.join(" or ", safeTitles) + " may be taken down now.");
-      }
-      if (!quorumNeeds.isEmpty()) {
-        sentences.add("The quorum needs " + String.join(", ", quorumNeeds) + ".");
-      }
-      Set<String> kept = new TreeSet<>(addressNeeds);
-      kept.addAll(addressUnknown);
-      if (!kept.isEmpty()) {
-        sentences.add(
-            "The virtual IPs may need %s: %s."
-                .formatted(String.join(", ", kept), String.join("; ", whys)));
-      }
-      return String.join(" ", sentences);
-    }
+  private static String titles(List<Ruling> rulings, String separator) {
+    return rulings.stream()
+        .map(Ruling::title)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(separator));
   }
 }

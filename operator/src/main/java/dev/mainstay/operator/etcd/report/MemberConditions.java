@@ -34,6 +34,10 @@ final class MemberConditions {
       " Renew it (where kubeadm made it: kubeadm certs renew all) and restart the member, one at a"
           + " time.";
 
+  static final String NO_STATUS =
+      "No voter gave its status, so etcd's alarms are not known. If etcd has users, give the"
+          + " certificate's user the role root, or use etcd 3.6.12 or newer.";
+
   private final TopologyView view;
   private final Troubles troubles;
 
@@ -98,6 +102,14 @@ final class MemberConditions {
           bad.stream()
               .map(f -> f.title() + ": " + f.message() + ".")
               .collect(Collectors.joining(" ")));
+    }
+    if (troubles.has(Concern.LINK_BROKEN)) {
+      String links = view.links().describe(view.latest());
+      return new Line(
+          Truth.FALSE,
+          EtcdReason.LINK_BROKEN,
+          (links.isEmpty() ? "Not all members reach each other" : links)
+              + ". They need that to elect a leader. Check port 2380 between them.");
     }
     List<Finding> lagging =
         view.findings().stream()
@@ -174,6 +186,9 @@ final class MemberConditions {
   }
 
   private Line alarmsClear() {
+    if (view.findings().stream().allMatch(f -> f.status() == null)) {
+      return notObserved(NO_STATUS);
+    }
     List<Alarm> alarms = troubles.alarms();
     if (alarms.isEmpty()) {
       return new Line(Truth.TRUE, EtcdReason.NO_ALARMS, "etcd holds no alarm.");

@@ -8,11 +8,9 @@ import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Finding.Vote;
-import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
-import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import java.time.Clock;
@@ -23,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +31,16 @@ import org.jspecify.annotations.Nullable;
  * condition is Unknown.
  */
 public final class StatusFactory {
+  /** The resource is written at least once a minute. The rest is for a change of the leader. */
+  private static final Duration VALID_FOR = Duration.ofSeconds(90);
+
   private final Clock clock;
   private final LongSupplier nanos;
   private final Duration staleAfter;
   private final AddressSurvival addresses;
   private final String observer;
   private final BiFunction<EtcdObservation, EtcdTopologyStatus, EtcdTopologyStatus> advice;
+  private volatile RecentRounds recent = RecentRounds.NONE;
 
   /** A factory whose statuses contain no recommended actions and no recovery plan. */
   public StatusFactory(
@@ -117,14 +118,26 @@ public final class StatusFactory {
   }
 
   /**
-   * Whether the virtual IPs survive the loss of each node. A change of the result changes the
-   * status.
+   * Takes note of a round; call it for each one, from one thread. No node is called safe before the
+   * rounds of 30 seconds were noted.
    */
-  public List<Outlook> outlooks(TopologyView view) {
-    return Stream.concat(
-            view.latest().nodes().stream().map(NodeFact::name), addresses.nodes().stream().sorted())
-        .map(addresses::ifLost)
-        .toList();
+  public void observed(EtcdObservation seen) {
+    recent = recentWith(seen);
+  }
+
+  private RecentRounds recentWith(EtcdObservation seen) {
+    return recent.with(seen.nanos(), () -> Evidence.of(seen.view(), addresses), seen.view().hold());
+  }
+
+  /** Which nodes may be taken down. This may change while the observations stay the same. */
+  public EtcdTopologyStatus.Disruption answer(EtcdObservation seen) {
+    return disruption(seen).toStatus(null);
+  }
+
+  private Disruption disruption(EtcdObservation seen) {
+    return age(seen).compareTo(seen.view().hold()) > 0
+        ? Disruption.overdue()
+        : Disruption.of(seen.view(), addresses, recentWith(seen).steady());
   }
 
   private EtcdTopologyStatus fresh(
@@ -137,7 +150,7 @@ public final class StatusFactory {
             before == null || before.state() == null ? State.Unknown : before.state(),
             view.history(),
             observer);
-    Disruption disruption = Disruption.of(view, addresses);
+    Disruption disruption = disruption(seen);
     var members = new MemberStatuses(view, disruption, before);
     List<Condition> conditions =
         Conditions.of(set(before, generation), view, disruption, paused, summary);
@@ -154,7 +167,7 @@ public final class StatusFactory {
         members.zones(),
         members.orphans(),
         members.nodesWithoutMember(),
-        disruption.toStatus(),
+        disruption.toStatus(seen.time().plus(VALID_FOR)),
         new Probe(MemberStatuses.text(seen.time())),
         history,
         conditions,
@@ -205,7 +218,7 @@ public final class StatusFactory {
         null,
         null,
         null,
-        disruption.toStatus(),
+        disruption.toStatus(null),
         probe,
         before == null ? null : before.history(),
         Conditions.unknown(set(before, generation), reason, disruption, stalled, paused, summary),

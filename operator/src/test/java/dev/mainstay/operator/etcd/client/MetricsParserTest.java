@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.client.Latency.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -55,7 +56,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void keepsQuotaAndActivePeers() throws IOException {
+  void keepsQuotaPeersAndTraffic() throws IOException {
     // When
     MemberMetrics metrics =
         parse(
@@ -63,6 +64,9 @@ class MetricsParserTest {
             etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 3
             etcd_network_active_peers{Local="1",Remote="ceb61f37051a244c"} 1
             etcd_network_active_peers{Local="1",Remote="3"} 0
+            etcd_network_peer_received_bytes_total{From="0"} 1.23456e+06
+            etcd_network_peer_received_bytes_total{From="3"} 2859
+            etcd_network_peer_sent_bytes_total{To="3"} 80
             etcd_server_id{server_id="1"} 1
             etcd_server_quota_backend_bytes 2.147483648e+09
             """);
@@ -70,6 +74,7 @@ class MetricsParserTest {
     // Then
     assertThat(metrics.quota()).isEqualTo(2L << 30);
     assertThat(metrics.activePeers()).containsExactly(0xceb61f37051a244cL);
+    assertThat(metrics.traffic()).isEqualTo(new MemberMetrics.Traffic(Map.of(3L, 80L), 1_234_560));
   }
 
   @RepeatedTest(20)

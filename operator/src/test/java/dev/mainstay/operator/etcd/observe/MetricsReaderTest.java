@@ -14,6 +14,8 @@ import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.observe.MetricsReader.Target;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Rules;
@@ -24,8 +26,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -35,77 +38,124 @@ import org.junit.jupiter.api.Timeout;
 /** Checks how often metrics are read, and that the rounds do not wait for them. */
 @Timeout(60)
 class MetricsReaderTest {
-  private static final Duration EVERY = Duration.ofSeconds(30);
+  private static final ProbeTimes TIMES =
+      new ProbeTimes(
+          Duration.ofSeconds(2),
+          Duration.ofSeconds(30),
+          Duration.ofSeconds(1),
+          Rules.DEFAULT_HOLD,
+          Duration.ofSeconds(30));
   private static final int ROUNDS_A_MINUTE = 30;
 
   private final Cluster etcd = new Cluster();
   private long seconds;
 
   @Test
-  void metricsAreReadEveryThirtySeconds() {
+  void followersAreReadInEverySecondRoundAndLeaderEveryThirtySeconds() throws InterruptedException {
     // Given
-    MetricsReader reader = reader(Runnable::run);
+    MetricsReader reader = reader(MetricsDetour.NONE);
 
     // When
     Performance seen = rounds(reader, 10 * ROUNDS_A_MINUTE);
 
     // Then
-    assertThat(etcd.pages).hasValue(3 * 20);
+    assertThat(etcd.pages).hasValue(2 * 150 + 20);
     assertThat(List.of(1L, 2L, 3L)).allMatch(seen::measured);
+    assertThat(seen.recent()).containsKeys(2L, 3L);
   }
 
   @Test
-  void memberWithoutMetricsIsAskedLessOften() {
+  void timesAreNotMeasuredMoreOftenThanEveryThirtySeconds() throws InterruptedException {
+    assertThat(rounds(reader(MetricsDetour.NONE), ROUNDS_A_MINUTE / 2).measured(2)).isFalse();
+  }
+
+  @Test
+  void memberWithoutMetricsIsAskedLessOften() throws InterruptedException {
     // Given
     etcd.servesMetrics = false;
-    MetricsReader reader = reader(Runnable::run);
+    MetricsReader reader = reader(MetricsDetour.NONE);
 
     // When
     Performance seen = rounds(reader, 20 * ROUNDS_A_MINUTE);
 
-    // Then: three times in the first minute, and then every five minutes
-    assertThat(etcd.pages).hasValue(3 * (3 + 4));
+    // Then: three times at first, and then every thirty seconds
+    assertThat(etcd.pages).hasValue(3 * (3 + 39));
     assertThat(seen).isEqualTo(Performance.NONE);
   }
 
   @Test
-  void returnedMemberIsReadAtOnce() {
+  void oldPageSaysNothingAboutLinks() throws InterruptedException {
     // Given
+    MetricsReader reader = reader(MetricsDetour.NONE);
+    rounds(reader, 1);
     etcd.servesMetrics = false;
-    MetricsReader reader = reader(Runnable::run);
-    rounds(reader, 2 * ROUNDS_A_MINUTE);
-    for (int i = 0; i < ROUNDS_A_MINUTE; i++) {
-      round(reader, 2);
-    }
-    etcd.servesMetrics = true;
 
     // When
-    Performance seen = rounds(reader, ROUNDS_A_MINUTE + 2);
+    Performance seen = rounds(reader, 6);
 
     // Then
-    assertThat(seen.measured(3)).isTrue();
+    assertThat(seen.recent()).isEmpty();
   }
 
   @Test
-  void roundsSeldomReadMetrics() throws InterruptedException {
+  void clientPortIsLeftAloneWhileTheDetourWorks() throws InterruptedException {
     // Given
-    try (var prober = prober()) {
+    etcd.servesMetrics = false;
+    MetricsReader reader = reader((member, host, node) -> Cluster.page(member, seconds));
+
+    // When
+    Performance seen = rounds(reader, 2 * ROUNDS_A_MINUTE);
+
+    // Then
+    assertThat(etcd.pages).hasValue(3);
+    assertThat(List.of(1L, 2L, 3L)).allMatch(seen::measured);
+    assertThat(seen.recent()).containsKeys(2L, 3L);
+  }
+
+  @Test
+  void returnedMemberIsReadAtOnce() throws InterruptedException {
+    // Given
+    etcd.servesMetrics = false;
+    MetricsReader reader = reader(MetricsDetour.NONE);
+    rounds(reader, 2 * ROUNDS_A_MINUTE);
+    round(reader, 2);
+    etcd.servesMetrics = true;
+
+    // When
+    Performance seen = rounds(reader, 1);
+
+    // Then
+    assertThat(seen.recent()).containsOnlyKeys(3L);
+  }
+
+  @Test
+  void roundsProveLinksAndAskOnlyTheReplicaOfEachNode() throws InterruptedException {
+    // Given
+    etcd.servesMetrics = false;
+    Set<String> asked = ConcurrentHashMap.newKeySet();
+    MetricsDetour detour =
+        (member, host, node) -> {
+          asked.add(member + " " + node.orElseThrow());
+          return Cluster.page(member, 1);
+        };
+    try (var prober = prober(detour)) {
       // When
-      for (int i = 0; i < 10 * ROUNDS_A_MINUTE; i++) {
+      for (int i = 0; i < 10; i++) {
         prober.round();
         seconds += 2;
       }
-    }
 
-    // Then
-    assertThat(etcd.pages).hasValue(3 * 20);
+      // Then
+      assertThat(asked).containsExactlyInAnyOrder("1 192.0.2.1", "2 192.0.2.2", "3 192.0.2.3");
+      assertThat(prober.latest().orElseThrow().view().links().working()).hasSize(3);
+    }
   }
 
   @Test
   void roundsDoNotDependOnMetrics() throws InterruptedException {
     // Given
     etcd.hangs = true;
-    try (var prober = prober()) {
+    try (var prober = prober(MetricsDetour.NONE)) {
       // When
       for (int i = 0; i < 10; i++) {
         prober.round();
@@ -120,24 +170,17 @@ class MetricsReaderTest {
     }
   }
 
-  private EtcdProber prober() {
+  private EtcdProber prober(MetricsDetour detour) {
     var targets =
         new EtcdTargets("main", 2379, etcd.nodes(), true, 1, List.of(), Map.of(), 0, false, false);
-    var times =
-        new ProbeTimes(
-            Duration.ofSeconds(2),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(1),
-            Rules.DEFAULT_HOLD,
-            EVERY);
-    return new EtcdProber(() -> targets, etcd, Clock.systemUTC(), this::nanos, times);
+    return new EtcdProber(() -> targets, etcd, detour, Clock.systemUTC(), this::nanos, TIMES);
   }
 
-  private MetricsReader reader(Executor threads) {
-    return new MetricsReader(etcd, EVERY, this::nanos, threads);
+  private MetricsReader reader(MetricsDetour detour) {
+    return new MetricsReader(etcd, detour, TIMES, this::nanos, Runnable::run);
   }
 
-  private Performance rounds(MetricsReader reader, int count) {
+  private Performance rounds(MetricsReader reader, int count) throws InterruptedException {
     Performance seen = Performance.NONE;
     for (int i = 0; i < count; i++) {
       seen = round(reader, 3);
@@ -145,10 +188,11 @@ class MetricsReaderTest {
     return seen;
   }
 
-  private Performance round(MetricsReader reader, int members) {
-    Map<Long, URI> urls = new TreeMap<>();
-    LongStream.rangeClosed(1, members).forEach(i -> urls.put(i, etcd.url(i)));
-    Performance seen = reader.next(urls, Instant.EPOCH.plusSeconds(seconds));
+  private Performance round(MetricsReader reader, int members) throws InterruptedException {
+    Map<Long, Target> targets = new TreeMap<>();
+    LongStream.rangeClosed(1, members)
+        .forEach(i -> targets.put(i, new Target(etcd.url(i), "", Optional.empty(), i == 1)));
+    Performance seen = reader.next(targets, Instant.EPOCH.plusSeconds(seconds));
     seconds += 2;
     return seen;
   }
@@ -222,9 +266,16 @@ class MetricsReaderTest {
       if (!servesMetrics) {
         throw new EtcdCallException(Failure.UNREACHABLE, "HTTP status 404", null);
       }
-      var counts = new TreeMap<Double, Long>(Map.of(Double.POSITIVE_INFINITY, (long) page));
+      return page(id(url), page);
+    }
+
+    static MemberMetrics page(long member, long writes) {
+      var counts = new TreeMap<Double, Long>(Map.of(Double.POSITIVE_INFINITY, writes));
       return new MemberMetrics(
-          id(url), Map.of(new Latency(Kind.WAL_FSYNC, 0), new Histogram(counts)));
+          member,
+          Map.of(new Latency(Kind.WAL_FSYNC, 0), new Histogram(counts)),
+          0,
+          Set.of(1L, 2L, 3L));
     }
 
     private static void sleep() throws EtcdCallException {

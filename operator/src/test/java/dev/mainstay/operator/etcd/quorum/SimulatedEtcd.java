@@ -64,6 +64,17 @@ public final class SimulatedEtcd {
   /** Members whose node was deleted. */
   public final Set<Integer> nodesGone = new HashSet<>();
 
+  /** Members whose node has another name and another address: host-1 for cp-1. */
+  public final Set<Integer> unmatched = new HashSet<>();
+
+  /** Members whose node is cordoned. */
+  public final Set<Integer> cordoned = new HashSet<>();
+
+  public final SimulatedLinks links = new SimulatedLinks();
+
+  /** Whether etcd's user management refuses the status. */
+  public boolean statusDenied;
+
   /** Zones of members on no node, by index. */
   public final Map<Integer, String> externalZones = new HashMap<>();
 
@@ -166,18 +177,32 @@ public final class SimulatedEtcd {
                 .toList()
             : List.of();
     Stream<NodeFact> own =
-        IntStream.range(0, fates.size())
-            .filter(i -> !nodesGone.contains(i))
-            .mapToObj(
-                i ->
-                    new NodeFact(
-                        "cp-" + (i + 1),
-                        host(i),
-                        !notReady.contains(i) && !(nodesTellTheTruth && fates.get(i) == Fate.DOWN),
-                        zones.getOrDefault(i, "")));
+        IntStream.range(0, fates.size()).filter(i -> !nodesGone.contains(i)).mapToObj(this::node);
     List<NodeFact> nodes = Stream.concat(own, otherNodes.stream()).toList();
+    List<Integer> connected =
+        IntStream.range(0, fates.size())
+            .filter(i -> takesPart(fates.get(i)) || fates.get(i) == Fate.LEARNER)
+            .boxed()
+            .toList();
     return new Round(
-        now, nodes, apiReachable, answers, zonesByHost(), credentialProblem, performance);
+        now,
+        nodes,
+        apiReachable,
+        answers,
+        zonesByHost(),
+        credentialProblem,
+        performance.with(links.pages(now, connected)));
+  }
+
+  private NodeFact node(int i) {
+    String address = unmatched.contains(i) ? "198.51.100." + (i + 11) : host(i);
+    return new NodeFact(
+        (unmatched.contains(i) ? "host-" : "cp-") + (i + 1),
+        address,
+        !notReady.contains(i) && !(nodesTellTheTruth && fates.get(i) == Fate.DOWN),
+        zones.getOrDefault(i, ""),
+        List.of(address),
+        cordoned.contains(i));
   }
 
   private Map<String, String> zonesByHost() {
@@ -201,7 +226,7 @@ public final class SimulatedEtcd {
   private Answer speaking(int i, boolean quorate) {
     return new Answer(
         host(i),
-        status(i, quorate ? leader() : 0, false),
+        statusDenied ? null : status(i, quorate ? leader() : 0, false),
         quorate ? ReadProof.ANSWERED : null,
         new MemberView(
             CLUSTER,

@@ -125,7 +125,7 @@ class DisruptionTest {
         };
 
     // When
-    EtcdTopologyStatus status = prober.rounds(10).status();
+    EtcdTopologyStatus status = prober.rounds(20).status();
 
     // Then
     assertThat(SimulatedProber.truths(status)).containsEntry("DisruptionAllowed", allowed);

@@ -54,7 +54,7 @@ class StatusFactoryTest {
     sim.performance = Pages.nominal(3);
 
     // When
-    EtcdTopologyStatus status = new SimulatedProber(sim).rounds(10).status();
+    EtcdTopologyStatus status = new SimulatedProber(sim).rounds(20).status();
 
     // Then
     assertThat(SimulatedProber.truths(status))

@@ -1,0 +1,94 @@
+package dev.mainstay.operator.etcd.quorum;
+
+import dev.mainstay.operator.etcd.client.MemberMetrics;
+import dev.mainstay.operator.etcd.client.MemberMetrics.Traffic;
+import dev.mainstay.operator.etcd.quorum.Performance.Reading;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The connections between simulated members, and what their metrics say. Like etcd, it keeps a peer
+ * active when its packets are dropped. Members are named by index, as in {@link SimulatedEtcd}.
+ */
+public final class SimulatedLinks {
+  private static final long BEAT_MILLIS = 1667;
+  private static final long BEAT_BYTES = 40;
+
+  /** Members whose metrics cannot be read. */
+  public final Set<Integer> unreadable = new HashSet<>();
+
+  /** Shifts the heartbeats of the members against each other. */
+  public long seed;
+
+  private final Set<Link> refused = new HashSet<>();
+  private final Set<List<Integer>> dropped = new HashSet<>();
+  private final Map<Integer, Long> received = new HashMap<>();
+  private final Map<Long, Reading> pages = new HashMap<>();
+  private long millis;
+
+  /** Both members notice at once that they are not connected. */
+  public SimulatedLinks refuse(int a, int b) {
+    refused.add(Link.of(a, b));
+    return this;
+  }
+
+  /** Packets vanish in both directions. */
+  public SimulatedLinks drop(int a, int b) {
+    return dropFrom(a, b).dropFrom(b, a);
+  }
+
+  public SimulatedLinks dropFrom(int sender, int receiver) {
+    dropped.add(List.of(sender, receiver));
+    return this;
+  }
+
+  public void heal() {
+    refused.clear();
+    dropped.clear();
+  }
+
+  /** Whether packets get through in both directions. */
+  public boolean works(int a, int b) {
+    return arrives(a, b) && arrives(b, a);
+  }
+
+  private boolean arrives(int sender, int receiver) {
+    return !refused.contains(Link.of(sender, receiver))
+        && !dropped.contains(List.of(sender, receiver));
+  }
+
+  /** The pages that a prober has at this time. It reads them in every second round. */
+  Map<Long, Reading> pages(Instant now, List<Integer> connected) {
+    long before = millis;
+    millis = Duration.between(SimulatedEtcd.START, now).toMillis();
+    pages.keySet().removeIf(id -> !connected.contains((int) (id - 1)));
+    for (int member : connected) {
+      Map<Long, Long> sent = new HashMap<>();
+      for (int peer : connected) {
+        if (peer != member && !refused.contains(Link.of(member, peer))) {
+          sent.put(peer + 1L, bytes(member, peer, millis));
+          long news = bytes(peer, member, millis) - bytes(peer, member, before);
+          received.merge(member, arrives(peer, member) ? news : 0, Long::sum);
+        }
+      }
+      var traffic = new Traffic(sent, received.getOrDefault(member, 0L));
+      var page = new MemberMetrics(member + 1, Map.of(), 0, sent.keySet(), traffic);
+      pages.merge(
+          member + 1L,
+          new Reading(page, now),
+          (old, fresh) -> old.at().plusSeconds(4).isAfter(now) ? old : fresh);
+    }
+    unreadable.forEach(member -> pages.remove(member + 1L));
+    return pages;
+  }
+
+  private long bytes(int sender, int receiver, long time) {
+    long shift = Math.floorMod((seed + 1) * (sender * 7919L + receiver * 104_729L), BEAT_MILLIS);
+    return (time + shift) / BEAT_MILLIS * BEAT_BYTES;
+  }
+}
