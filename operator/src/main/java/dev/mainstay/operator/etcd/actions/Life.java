@@ -42,7 +42,7 @@ enum Life {
     if (answers.stream().anyMatch(a -> hosts.contains(a.host()) && speaksTls(a))) {
       return SPEAKS_TLS;
     }
-    if (metrics.members().values().stream().anyMatch(m -> m.last().activePeers().contains(id))) {
+    if (metrics.connected(id)) {
       return CONNECTED;
     }
     if (member.node() != null) {

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.operator.etcd.client.MemberMetrics;
 import dev.mainstay.operator.etcd.client.MemberStatus;
+import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -68,22 +70,24 @@ record MemberTrack(
         homeless,
         behind,
         moved,
-        storage(before, now));
+        storage(before, now, seen));
   }
 
-  private static @Nullable Storage storage(@Nullable MemberTrack before, Finding now) {
+  private static @Nullable Storage storage(
+      @Nullable MemberTrack before, Finding now, Assessment seen) {
     Storage earlier = before == null ? null : before.storage;
     MemberStatus status = now.status();
     if (status == null) {
       return earlier;
     }
-    return earlier == null ? Storage.of(status.space()) : earlier.next(status.space());
+    long quota = seen.performance().page(now.member().id()).map(MemberMetrics::quota).orElse(0L);
+    return (earlier == null ? Storage.of(Space.UNKNOWN) : earlier).next(status.space(), quota);
   }
 
   private static @Nullable Instant homelessSince(
       @Nullable MemberTrack before, Finding now, Assessment seen, Instant time) {
     Instant earlier = before == null ? null : before.homelessSince;
-    if (now.node() != null || now.good()) {
+    if (now.node() != null || now.good() || seen.performance().connected(now.member().id())) {
       return null;
     }
     // An empty or old list of nodes does not prove that a node is gone.

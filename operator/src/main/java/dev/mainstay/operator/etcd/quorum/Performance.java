@@ -84,6 +84,11 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
     return Optional.ofNullable(members.get(member)).map(Measured::last);
   }
 
+  /** Whether any member says that it is connected with this one. */
+  public boolean connected(long member) {
+    return members.values().stream().anyMatch(m -> m.last().activePeers().contains(member));
+  }
+
   public boolean measured(long member) {
     return !paces(member).isEmpty();
   }

@@ -79,6 +79,17 @@ class LifeTest {
     assertThat(advice()).contains(REMOVE);
   }
 
+  @Test
+  void connectedMemberIsNotListedAsOrphan() {
+    // Given
+    fourth.hasNode = false;
+    fourth.fate = Fate.UP;
+    fourth.hidden = Failure.TIMEOUT;
+
+    // When, Then
+    assertThat(cluster.minutes(20).view().orphans()).isEmpty();
+  }
+
   private String advice() {
     return cluster.plan().stream().map(PlannedAction::toString).collect(Collectors.joining());
   }
