@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.actions.ActionPlanner;
 import dev.mainstay.operator.etcd.actions.Situation;
 import dev.mainstay.operator.etcd.actions.SpacePlanner;
 import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
@@ -39,6 +40,7 @@ import java.util.function.LongSupplier;
  */
 public final class EtcdWatches implements EtcdSource, AutoCloseable {
   private final Function<EtcdWatch, EtcdClient> clients;
+  private final MetricsDetour detour;
   private final BooleanSupplier apiReachable;
   private final Clock clock;
   private final LongSupplier nanos;
@@ -59,6 +61,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
    * Creates an instance that watches nothing yet.
    *
    * @param clients opens the client for a watch; it is closed here
+   * @param detour reads the metrics of members that have none on the client port
    * @param apiReachable whether an API server can be reached now; it must not block
    * @param nanos a monotonic counter in nanoseconds
    * @param addresses tells whether the virtual IPs survive the loss of a node
@@ -66,6 +69,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
    */
   public EtcdWatches(
       Function<EtcdWatch, EtcdClient> clients,
+      MetricsDetour detour,
       BooleanSupplier apiReachable,
       Clock clock,
       LongSupplier nanos,
@@ -76,6 +80,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       EtcdMemory memory,
       int pagePort) {
     this.clients = clients;
+    this.detour = detour;
     this.apiReachable = apiReachable;
     this.clock = clock;
     this.nanos = nanos;
@@ -170,10 +175,11 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     Running(EtcdWatch first) {
       watch = first;
       client = clients.apply(first);
-      prober = new EtcdProber(this::targets, client, clock, nanos, first.times());
+      prober = new EtcdProber(this::targets, client, detour, clock, nanos, first.times());
       factory = new StatusFactory(clock, nanos, staleAfter, addresses, observer, this::advise);
       reporter =
           new PageReporter(prober::latest, factory, view -> SpacePlanner.plan(targets(), view));
+      prober.listen(factory::observed);
       prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
       prober.listen(this::remember);
     }

@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
@@ -71,6 +72,7 @@ public final class Main {
   private final EndpointObserver observer;
   private final PeerTransitions peers;
   private final Surroundings surroundings;
+  private final MetricsPort etcdMetrics;
   private final EtcdWatches etcd;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -97,9 +99,16 @@ public final class Main {
             InetSocketAddress.createUnresolved(settings.hostAddress(), settings.httpPort()),
             observer::changed);
     surroundings = new Surroundings(threads, System::nanoTime, observer::changed);
+    etcdMetrics =
+        new MetricsPort(
+            settings.etcdMetricsPort(),
+            settings.httpPort(),
+            () -> targets.token().token(),
+            threads);
     etcd =
         new EtcdWatches(
             watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
+            etcdMetrics,
             () -> session != null,
             clock,
             System::nanoTime,
@@ -234,6 +243,7 @@ public final class Main {
                   open == null ? List.of() : open.inventory().topologies());
               return registry.scrape();
             })
+        .text(MetricsPort.PATH, etcdMetrics::excerpt)
         .json("/observations", this::observations)
         .report("/status", this::status, () -> page().text(), () -> HtmlPage.of(page().view()));
   }
@@ -305,6 +315,7 @@ public final class Main {
       Thread.currentThread().interrupt();
     }
     etcd.close();
+    etcdMetrics.close();
     observer.close();
   }
 }

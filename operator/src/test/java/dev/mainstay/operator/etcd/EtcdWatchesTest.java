@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
@@ -56,6 +57,7 @@ class EtcdWatchesTest {
                       ? TlsFiles.ofHost(secrets)
                       : TlsFiles.ofSecret(secrets.resolve("none"), "ns", watch.secret()));
             },
+            MetricsDetour.NONE,
             () -> true,
             Clock.systemUTC(),
             System::nanoTime,

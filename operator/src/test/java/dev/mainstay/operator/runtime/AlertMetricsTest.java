@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.status.AddressSurvival;
@@ -237,6 +238,7 @@ class AlertMetricsTest {
     var files = TestTls.place(folder, "ca", "client-ec", "client-ec");
     return new EtcdWatches(
         watch -> new GrpcEtcdClient(files),
+        MetricsDetour.NONE,
         () -> true,
         Clock.systemUTC(),
         System::nanoTime,
