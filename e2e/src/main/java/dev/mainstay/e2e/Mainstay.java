@@ -254,6 +254,11 @@ public final class Mainstay {
     awaitTolerance(tolerance, limit);
   }
 
+  /** Waits until any node may be taken down. That is 30 s after everything is well. */
+  public void awaitSafe(Duration limit) {
+    awaitEtcd("any node may be taken down", limit, s -> s.at("/disruption/allowed").asBoolean());
+  }
+
   /** Waits until the ControlPlaneEndpoint "main" has a status and {@code reached} accepts it. */
   public ControlPlaneEndpoint awaitEndpoint(
       String what, Duration limit, Predicate<ControlPlaneEndpoint> reached) {

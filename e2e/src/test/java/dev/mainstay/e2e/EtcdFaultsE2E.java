@@ -53,17 +53,24 @@ class EtcdFaultsE2E {
     cluster.faults().killProcess(victim, ETCD, "STOP");
     try {
       // When
-      mainstay.awaitTolerance(0, LONG);
+      System.out.println("lost member shown after " + mainstay.awaitTolerance(0, LONG));
 
       // Then
       JsonNode status = mainstay.etcd().path("status");
       assertThat(status.path("quorumText").asText()).isEqualTo("2/3");
-      assertThat(member(status, victim).path("safeToDisrupt").asBoolean()).isTrue();
       cluster
           .others(victim)
           .forEach(n -> assertThat(member(status, n).path("safeToDisrupt").asBoolean()).isFalse());
       assertThat(Conditions.find(status, "DisruptionAllowed").path("status").asText())
-          .isEqualTo("False");
+          .isIn("False", "Unknown");
+      // An election, or a replica that loses its API server, begins the 30 s again.
+      mainstay.awaitEtcd(
+          "only the node of the frozen member is safe",
+          LONG,
+          s ->
+              member(s, victim).path("safeToDisrupt").asBoolean()
+                  && s.at("/disruption/nodes").size() == 1
+                  && ExternalTopology.says(s, "DisruptionAllowed", "False", "ToleranceExhausted"));
     } finally {
       // Ignore errors: the kubelet may have restarted etcd.
       cluster.exec(victim, "sh", "-c", "pkill -CONT -f '" + ETCD + "'; true");

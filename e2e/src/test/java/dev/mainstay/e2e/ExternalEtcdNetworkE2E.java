@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.lab.EtcdMember;
 import dev.mainstay.e2e.lab.ExternalEtcd;
 import dev.mainstay.e2e.lab.RequiresDocker;
-import dev.mainstay.e2e.lab.Waiting;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -128,27 +126,31 @@ class ExternalEtcdNetworkE2E {
     }
   }
 
+  /** All members answer, but without the leader the other two could not elect one. */
   @Test
-  void oneWayLossBetweenFollowersChangesNothing() {
+  void oneWayLossBetweenFollowersMakesLeaderIndispensable() {
     try (ExternalEtcd etcd = stage.start("followers", 3);
         ExternalTopology topology = stage.watch("followers", etcd)) {
       // Given
-      JsonNode before = topology.awaitHealthy(3, 1);
-      List<EtcdMember> followers = etcd.others(etcd.leader());
+      JsonNode before =
+          topology.await("all are safe", s -> s.at("/disruption/allowed").asBoolean());
+      EtcdMember leader = etcd.leader();
+      List<EtcdMember> followers = etcd.others(leader);
 
       // When
       etcd.dropTraffic(followers.getFirst(), followers.getLast());
-      Waiting.sleep(ExternalStage.SETTLED);
+      JsonNode status = topology.awaitState("AtRisk");
 
       // Then
-      String knock =
-          "timeout 3 bash -c '</dev/tcp/%s/2380'".formatted(followers.getLast().address());
-      assertThat(etcd.shell(followers.getFirst(), Duration.ofSeconds(10), knock).exitCode())
-          .as("the loss is there")
-          .isNotZero();
-      JsonNode after = topology.awaitHealthy(3, 1);
-      assertThat(after.path("history")).isEqualTo(before.path("history"));
-      assertThat(after.at("/leader/name")).isEqualTo(before.at("/leader/name"));
+      assertThat(status.path("quorumText").asText()).isEqualTo("3/3");
+      assertThat(status.at("/leader/name")).isEqualTo(before.at("/leader/name"));
+      assertThat(says(status, "DisruptionAllowed", "False", "LinkBroken")).isTrue();
+      assertThat(message(status, "MembersHealthy"))
+          .contains(followers.getFirst().name(), followers.getLast().name());
+      assertThat(member(status, leader).path("safeToDisrupt").asBoolean()).isFalse();
+      assertThat(followers).allMatch(m -> member(status, m).path("safeToDisrupt").asBoolean());
+      etcd.heal(followers.getFirst());
+      topology.awaitHealthy(3, 1);
     }
   }
 }

@@ -38,6 +38,7 @@ class SilenceE2E {
   void writesNothingWithoutChanges() {
     for (int attempt = 1; ; attempt++) {
       Mainstay mainstay = SharedCluster.settled();
+      mainstay.awaitSafe(SharedCluster.LONG);
       Waiting.sleep(AFTER_SETTLING);
       EtcdTopologyStatus before = mainstay.topology().getStatus().withoutReadings();
       Map<String, Long> written = writtenMeanwhile(mainstay.cluster());

@@ -65,6 +65,7 @@ public final class DemoMain {
     // The first node already has the address and keeps it.
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
+    mainstay.awaitSafe(LONG);
     step("Both are ready: kubectl get cpep,etcdtopo");
     print(mainstay.tables());
 
@@ -134,6 +135,7 @@ public final class DemoMain {
     cluster.faults().startNode(holder);
     cluster.awaitReady(holder);
     mainstay.awaitSettled(3, 1, LONG);
+    mainstay.awaitSafe(LONG);
     print(mainstay.tables());
 
     step("Done: the address survived the loss of its node");

@@ -246,6 +246,13 @@ public final class Faults {
     return drop(from, "ip daddr " + to.address());
   }
 
+  /** Drops what {@code one} sends on etcd's connections with {@code other}, which stops them. */
+  public Instant blockEtcdPeers(LabNode one, LabNode other) {
+    Instant before = drop(one, "ip daddr " + other.address() + " tcp dport 2380");
+    var _ = drop(one, "ip daddr " + other.address() + " tcp sport 2380");
+    return before;
+  }
+
   private Instant drop(LabNode from, String packets) {
     String rules =
         """
