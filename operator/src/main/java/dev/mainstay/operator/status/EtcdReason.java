@@ -82,7 +82,6 @@ public enum EtcdReason implements Reason {
   NODE_CORDONED("NodeCordoned"),
   ALARMS_UNKNOWN("AlarmsUnknown"),
   LINKS_UNKNOWN("LinksUnknown"),
-  NODES_UNKNOWN("NodesUnknown"),
   SETTLING("Settling"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),

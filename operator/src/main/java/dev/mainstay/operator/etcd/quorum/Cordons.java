@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * The nodes that are cordoned, and so may go down at any time.
  *
- * @param current false if there are nodes, but the API server cannot tell about them now
+ * @param current false if they are the last ones seen, because no API server answers
  */
 public record Cordons(Set<String> nodes, boolean current) {
   static final Cordons NONE = new Cordons(Set.of(), false);

@@ -112,6 +112,9 @@ record Disruption(
       rulings.remove(Objection.NONE);
     }
     rulings.forEach((objection, same) -> sentences.add(sentence(objection, same, view, rule)));
+    if (!view.cordons().current()) {
+      sentences.add("No API server answers here, so cordons count as they were last seen.");
+    }
     return new Disruption(
         worst.allowed,
         worst.reason,
@@ -142,7 +145,6 @@ record Disruption(
       case LINKS_UNKNOWN ->
           "The quorum may need %s, because the links between the other members are not known.%s"
               .formatted(titles, linkProblems(view));
-      case NODES_UNKNOWN -> "No API server answers, so it is not known which nodes are cordoned.";
       case SETTLING ->
           "Wait for %s: everything must have been well for %d s."
               .formatted(titles, RecentRounds.PERIOD.toSeconds());

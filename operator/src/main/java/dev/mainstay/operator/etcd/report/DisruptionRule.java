@@ -29,7 +29,6 @@ final class DisruptionRule {
     ALARMS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ALARMS_UNKNOWN),
     LINKS_UNKNOWN(Truth.UNKNOWN, EtcdReason.LINKS_UNKNOWN),
     ADDRESS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ADDRESS_UNKNOWN),
-    NODES_UNKNOWN(Truth.UNKNOWN, EtcdReason.NODES_UNKNOWN),
     SETTLING(Truth.FALSE, EtcdReason.SETTLING),
     NONE(Truth.TRUE, EtcdReason.TOLERANCE_AVAILABLE);
 
@@ -135,9 +134,6 @@ final class DisruptionRule {
     }
     if (any(outlooks, Truth.UNKNOWN)) {
       return Objection.ADDRESS_UNKNOWN;
-    }
-    if (!view.cordons().current()) {
-      return Objection.NODES_UNKNOWN;
     }
     boolean settled =
         steady.sound()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * What was proven in one round, or in every round of a period.
  *
- * @param sound whether nothing forbade all disruptions, and alarms and cordons could be seen
+ * @param sound whether nothing forbade all disruptions, and alarms could be seen
  * @param links that worked. A voter that did not take part has none
  * @param leaving nodes that were cordoned at any time
  * @param spare nodes that the virtual IPs did not need
@@ -25,7 +25,7 @@ record Evidence(boolean sound, Set<Link> links, Set<String> leaving, Set<String>
     var placement = Placement.of(view.latest(), addresses.nodes());
     Set<String> leaving = placement.leaving(view.cordons());
     return new Evidence(
-        Disruption.forbidden(view).isEmpty() && alarmsSeen(view) && view.cordons().current(),
+        Disruption.forbidden(view).isEmpty() && alarmsSeen(view),
         view.links().working(),
         leaving,
         placement.nodes().stream()

@@ -50,7 +50,8 @@ class SafeNodesTest {
           3, unmatch 2; cordon 2,             False NodeCordoned,      host-2
           3, full,                            False NoSpace,           ''
           3, denyStatus,                      Unknown AlarmsUnknown,   ''
-          3, noApi,                           Unknown NodesUnknown,    ''
+          3, noApi,                           True ToleranceAvailable, cp-1 cp-2 cp-3
+          3, cordon 2; noApi,                 False NodeCordoned,      cp-2
           """)
   void listsOnlyProvenNodes(int voters, String faults, String answer, String nodes) {
     // Given
@@ -73,6 +74,7 @@ class SafeNodesTest {
           unreadable 2      | The metrics of cp-2 cannot be read
           unreadable 2      | --listen-metrics-urls=http://127.0.0.1:2381
           cordon 2          | The quorum needs cp-1, cp-3 while these nodes are cordoned: cp-2.
+          noApi             | cordons count as they were last seen
           unmatch 2; down 3 | no node has the name or an address of these members: cp-2.
           """)
   void messageNamesTheCause(String faults, String text) {
@@ -81,7 +83,7 @@ class SafeNodesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"down 3", "cordon 3", "full", "denyStatus", "noApi", "noAddress"})
+  @ValueSource(strings = {"down 3", "cordon 3", "full", "denyStatus", "noAddress"})
   void oneBadRoundMeansNoForThirtySeconds(String fault) {
     // Given
     SimulatedProber prober = settled(3);
@@ -237,7 +239,6 @@ class SafeNodesTest {
     sim.cordoned.clear();
     sim.errors = List.of();
     sim.statusDenied = false;
-    sim.apiReachable = true;
     prober.addresses = AddressSurvival.NO_ADDRESS;
   }
 }
