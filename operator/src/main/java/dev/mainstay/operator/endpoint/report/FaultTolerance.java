@@ -61,14 +61,9 @@ public final class FaultTolerance implements AddressSurvival {
   }
 
   /**
-   * What happens to one endpoint if the node is lost. A node without a load balancer of this
-   * endpoint can always be lost.
+   * What happens to one endpoint if the node is lost, beside those in {@code leaving}. A node
+   * without a load balancer of this endpoint can always be lost.
    */
-  static Outlook ifLost(String endpoint, EndpointView view, String node, Instant now) {
-    return ifLost(endpoint, view, node, Set.of(), now);
-  }
-
-  /** The same if the nodes in {@code leaving} are lost as well. */
   static Outlook ifLost(
       String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
     if (!view.nodes().isEmpty() && !view.nodes().containsKey(node)) {

@@ -68,7 +68,7 @@ class FaultToleranceTest {
     }
 
     // When
-    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, NOW);
+    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, Set.of(), NOW);
 
     // Then
     assertThat(outlook.survives()).isEqualTo(survives);
@@ -91,13 +91,28 @@ class FaultToleranceTest {
 
     // When
     Truth disruption =
-        FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, NOW).survives();
+        FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, Set.of(), NOW)
+            .survives();
     Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
 
     // Then
     assertThat(disruption).isEqualTo(survives);
     assertThat(condition.truth()).isEqualTo(Truth.FALSE);
     assertThat(condition.message()).contains("cp-2 may not fail now");
+  }
+
+  @ParameterizedTest(name = "losing {0}: {1}")
+  @CsvSource({"cp-1, FALSE", "cp-2, TRUE"})
+  void cordonedNodeIsNoSuccessor(String lost, Truth survives) {
+    // Given
+    Map<String, NodeSight> sights =
+        Map.of("cp-1", sight("cp-1", "MASTER22"), "cp-2", sight("cp-2", "BACKUP22"));
+
+    // When
+    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), lost, Set.of("cp-2"), NOW);
+
+    // Then
+    assertThat(outlook.survives()).isEqualTo(survives);
   }
 
   /** For example, somebody added an address of another network, and the resource refuses it. */
@@ -110,7 +125,8 @@ class FaultToleranceTest {
 
     // When
     Truth disruption =
-        FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", NOW).survives();
+        FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", Set.of(), NOW)
+            .survives();
     Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
 
     // Then
