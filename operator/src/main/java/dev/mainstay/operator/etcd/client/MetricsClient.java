@@ -1,11 +1,14 @@
 package dev.mainstay.operator.etcd.client;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +54,12 @@ final class MetricsClient implements AutoCloseable {
 
   /** {@code timeout} covers everything from the connection to the last byte. */
   MemberMetrics read(URI clientUrl, Duration timeout) throws EtcdCallException {
-    return read(
-        HttpRequest.newBuilder(clientUrl.resolve("/metrics")).build(),
-        timeout,
-        new MetricsParser());
+    // To decrypt a whole page takes several times the CPU time of inflating it.
+    HttpRequest request =
+        HttpRequest.newBuilder(clientUrl.resolve("/metrics"))
+            .header("Accept-Encoding", "gzip")
+            .build();
+    return read(request, timeout, new MetricsParser());
   }
 
   MemberMetrics read(HttpRequest request, Duration timeout, MetricsParser parser)
@@ -63,7 +69,7 @@ final class MetricsClient implements AutoCloseable {
       throw new EtcdCallException(Failure.CREDENTIALS_MISSING, "no credentials", null);
     }
     CompletableFuture<HttpResponse<MemberMetrics>> answer =
-        client.sendAsync(request, head -> new Page(head.statusCode(), parser));
+        client.sendAsync(request, head -> new Page(head, parser));
     try {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).body();
     } catch (TimeoutException e) {
@@ -96,16 +102,21 @@ final class MetricsClient implements AutoCloseable {
     /** Ten times the size of a busy member's page. */
     private static final int MAX_BYTES = 4 << 20;
 
+    private static final String TOO_LARGE =
+        "the metrics are more than " + (MAX_BYTES >> 20) + " MiB";
+
     private final int status;
+    private final boolean compressed;
+    private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
     private final MetricsParser parser;
     private final CompletableFuture<MemberMetrics> result = new CompletableFuture<>();
     private @Nullable Subscription subscription;
     private long bytes;
 
-    /** {@code status}: HTTP status of the response. */
-    Page(int status, MetricsParser parser) {
+    Page(ResponseInfo head, MetricsParser parser) {
       this.parser = parser;
-      this.status = status;
+      this.status = head.statusCode();
+      this.compressed = head.headers().allValues("Content-Encoding").contains("gzip");
     }
 
     @Override
@@ -132,10 +143,16 @@ final class MetricsClient implements AutoCloseable {
       for (ByteBuffer item : items) {
         bytes += item.remaining();
         if (bytes > MAX_BYTES) {
-          refuse(from, "the metrics are more than " + (MAX_BYTES >> 20) + " MiB");
+          refuse(from, TOO_LARGE);
           return;
         }
-        parser.accept(item);
+        byte[] piece = new byte[item.remaining()];
+        item.get(piece);
+        if (compressed) {
+          packed.writeBytes(piece);
+        } else {
+          parser.accept(ByteBuffer.wrap(piece));
+        }
       }
       from.request(1);
     }
@@ -148,9 +165,26 @@ final class MetricsClient implements AutoCloseable {
     @Override
     public void onComplete() {
       try {
+        if (compressed) {
+          inflate();
+        }
         result.complete(parser.end());
       } catch (IOException e) {
         result.completeExceptionally(e);
+      }
+    }
+
+    private void inflate() throws IOException {
+      try (var in = new GZIPInputStream(new ByteArrayInputStream(packed.toByteArray()))) {
+        byte[] piece = new byte[8192];
+        long total = 0;
+        for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+          total += length;
+          if (total > MAX_BYTES) {
+            throw new IOException(TOO_LARGE);
+          }
+          parser.accept(ByteBuffer.wrap(piece, 0, length));
+        }
       }
     }
 

@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLParameters;
 
 /**
@@ -24,6 +25,8 @@ public final class FakeMetrics implements AutoCloseable {
   /** How it answers. */
   public enum Mode {
     UP,
+    /** Answers only clients that accept gzip. */
+    COMPRESSING,
     NOT_FOUND,
     SILENT,
     TRICKLING,
@@ -97,6 +100,7 @@ public final class FakeMetrics implements AutoCloseable {
         exchange.getResponseBody().write(body);
         exchange.close();
       }
+      case COMPRESSING -> compressed(exchange);
       case NOT_FOUND -> {
         exchange.sendResponseHeaders(404, -1);
         exchange.close();
@@ -108,6 +112,16 @@ public final class FakeMetrics implements AutoCloseable {
         exchange.getResponseBody().flush();
       }
       case ENDLESS -> endless(exchange);
+    }
+  }
+
+  private void compressed(HttpExchange exchange) throws IOException {
+    exchange
+        .getResponseHeaders()
+        .set("Content-Encoding", exchange.getRequestHeaders().getFirst("Accept-Encoding"));
+    exchange.sendResponseHeaders(200, 0);
+    try (var body = new GZIPOutputStream(exchange.getResponseBody())) {
+      body.write(page.getBytes(StandardCharsets.UTF_8));
     }
   }
 

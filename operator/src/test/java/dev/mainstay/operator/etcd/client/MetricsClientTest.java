@@ -47,6 +47,30 @@ class MetricsClientTest {
   }
 
   @Test
+  void compressedPageGivesTheSameResult() throws Exception {
+    try (var client = client("ca", "client", "client")) {
+      // Given
+      MemberMetrics plain = client.metrics(etcd.url(), LONG);
+      etcd.mode = Mode.COMPRESSING;
+
+      // When, Then
+      assertThat(client.metrics(etcd.url(), LONG)).isEqualTo(plain);
+    }
+  }
+
+  @Test
+  void limitAppliesToTheInflatedPage() throws Exception {
+    // Given
+    etcd.mode = Mode.COMPRESSING;
+    etcd.page = "\n".repeat(5 << 20);
+    try (var client = client("ca", "client", "client")) {
+      // When, Then
+      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+          .hasMessageContaining("more than 4 MiB");
+    }
+  }
+
+  @Test
   void servedCertificateIsRecorded() throws Exception {
     try (var client = client("ca", "client", "client")) {
       // When
