@@ -21,7 +21,6 @@ import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,10 +29,6 @@ import java.util.stream.Collectors;
  * that a message changes only with the state.
  */
 final class MemberConditions {
-  private static final String RENEW =
-      " Renew it (where kubeadm made it: kubeadm certs renew all) and restart the member, one at a"
-          + " time.";
-
   static final String NO_STATUS =
       "No voter gave its status, so etcd's alarms are not known. If etcd has users, give the"
           + " certificate's user the role root, or use etcd 3.6.12 or newer.";
@@ -48,7 +43,7 @@ final class MemberConditions {
 
   static void put(ConditionSet set, TopologyView view) {
     var conditions = new MemberConditions(view);
-    set.put(CERTIFICATES_VALID, conditions.certificatesValid());
+    set.put(CERTIFICATES_VALID, CertificateCondition.of(view));
     if (view.state() == State.Unknown
         && view.latest().findings().stream().noneMatch(Finding::answered)) {
       putSilent(set, "No member gave an answer.");
@@ -230,37 +225,6 @@ final class MemberConditions {
             "The members run different minor versions: finish the upgrade, one member at a time.")
         : new Line(
             Truth.TRUE, EtcdReason.UNIFORM, "The members that answer run one minor version.");
-  }
-
-  private Line certificatesValid() {
-    List<Finding> expired = view.certificateEndsWithin(Duration.ZERO);
-    List<Finding> expiring = view.certificateEndsWithin(Rules.CERTIFICATE_EXPIRING);
-    if (!expired.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
-          EtcdReason.EXPIRED,
-          "%s: the certificate that it serves has expired, so nobody may trust it."
-                  .formatted(titles(expired))
-              + RENEW);
-    }
-    if (!expiring.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
-          EtcdReason.EXPIRING,
-          "%s: the certificate that it serves expires within %d days; members[].certNotAfter says"
-                  .formatted(titles(expiring), Rules.CERTIFICATE_EXPIRING.toDays())
-              + " when."
-              + RENEW);
-    }
-    if (view.findings().stream()
-        .allMatch(f -> view.latest().place(f.member()).servedUntil() == null)) {
-      return notObserved("No member showed a certificate.");
-    }
-    return new Line(
-        Truth.TRUE,
-        EtcdReason.VALID,
-        "The certificates that members showed are valid for more than %d days."
-            .formatted(Rules.CERTIFICATE_EXPIRING.toDays()));
   }
 
   static String titles(List<Finding> findings) {
