@@ -104,7 +104,7 @@ class ExternalEtcdE2E {
       assertThat(says(lost, "QuorumAvailable", "False", "QuorumLost")).isTrue();
       assertThat(lost.at("/quorum/precision").asText()).isEqualTo("Proven");
       assertThat(lost.at("/quorum/faultToleranceNow").asInt()).isNegative();
-      assertPlanWorks(etcd, dead, lost.path("recoveryPlan"));
+      assertPlanRefuses(etcd, dead, lost.path("recoveryPlan"));
       etcd.heal(alive.getFirst());
       etcd.start(dead);
       JsonNode back = topology.awaitHealthy(3, 1);
@@ -112,8 +112,8 @@ class ExternalEtcdE2E {
     }
   }
 
-  /** Runs the commands of the plan without changes, except those for systemd. */
-  private static void assertPlanWorks(ExternalEtcd etcd, EtcdMember dead, JsonNode plan) {
+  /** The restore must refuse, because two members still run. */
+  private static void assertPlanRefuses(ExternalEtcd etcd, EtcdMember dead, JsonNode plan) {
     EtcdMember candidate =
         etcd.others(dead).stream()
             .filter(m -> m.name().equals(plan.path("member").asText()))
@@ -123,17 +123,14 @@ class ExternalEtcdE2E {
         StreamSupport.stream(plan.path("steps").spliterator(), false)
             .map(JsonNode::asText)
             .toList();
-    assertThat(steps.getFirst()).contains("loses nothing").contains(dead.name());
-    assertThat(steps).anyMatch(s -> s.endsWith(": systemctl disable --now etcd"));
-    assertThat(steps)
-        .filteredOn(s -> s.startsWith("Bring "))
-        .hasSize(2)
-        .allMatch(s -> s.contains(" member add "));
-    for (String part : List.of(" snapshot save ", "etcdutl snapshot restore ")) {
-      String step = steps.stream().filter(s -> s.contains(part)).findFirst().orElseThrow();
-      String command = step.substring(step.lastIndexOf(": ") + 2);
-      etcd.shell(candidate, Duration.ofMinutes(1), command).orThrow(command);
-    }
+    assertThat(steps.get(1)).contains("loses nothing").contains(dead.name());
+    assertThat(steps).filteredOn(s -> s.contains(" member add ")).hasSize(2);
+    String step =
+        steps.stream().filter(s -> s.contains(" snapshot restore ")).findFirst().orElseThrow();
+    assertThat(
+            etcd.shell(candidate, Duration.ofMinutes(1), step.substring(step.indexOf('\n') + 1))
+                .stderr())
+        .startsWith("Refused: etcd answers at");
   }
 
   /** Both run at the same time, and each resource reports only its own etcd. */

@@ -1,0 +1,107 @@
+package dev.mainstay.e2e.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the script of the sidecar recovery-file. The e2e tests the file ownership. */
+class KeepRecoveryFileTest {
+  @TempDir Path state;
+  @TempDir Path host;
+  private Path from;
+  private Path copy;
+  private Process script;
+
+  @BeforeEach
+  void start() throws IOException {
+    from = state.resolve("recovery.txt");
+    copy = Files.writeString(host.resolve("recovery.txt"), "old");
+    var builder =
+        new ProcessBuilder(
+                "/bin/sh", Chart.FOLDER.resolve("files/keep-recovery-file.sh").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(state.resolve("log").toFile());
+    builder
+        .environment()
+        .putAll(Map.of("FROM", from.toString(), "TO", host.toString(), "INTERVAL", "0.05"));
+    script = builder.start();
+  }
+
+  @AfterEach
+  void stop() {
+    script.destroyForcibly();
+  }
+
+  @Test
+  void newTextIsCopiedOnce() throws IOException {
+    // When
+    Files.writeString(from, "new");
+
+    // Then
+    await().untilAsserted(() -> assertThat(copy).hasContent("new"));
+    var written = Files.getLastModifiedTime(copy);
+    assertStays("new");
+    assertThat(Files.getLastModifiedTime(copy)).isEqualTo(written);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
+        .isEqualTo("rw-r--r--");
+  }
+
+  @Test
+  void copyStaysWhileTheOperatorHasNothing() throws IOException {
+    assertStays("old");
+    Files.writeString(from, "");
+    assertStays("old");
+  }
+
+  @Test
+  void linkIsNotFollowed() throws IOException {
+    // When
+    Files.createSymbolicLink(from, Files.writeString(state.resolve("other"), "other"));
+
+    // Then
+    assertStays("old");
+  }
+
+  @Test
+  void folderThatOthersCanWriteIsRefused() throws IOException {
+    // Given
+    Files.setPosixFilePermissions(host, PosixFilePermissions.fromString("rwxrwxr-x"));
+
+    // When
+    Files.writeString(from, "new");
+
+    // Then
+    await().untilAsserted(() -> assertThat(state.resolve("log")).content().contains("chmod go-w"));
+    assertThat(copy).hasContent("old");
+  }
+
+  @Test
+  void sidecarSeesNeitherKeysNorToken() {
+    // When
+    JsonNode sidecar = Chart.podOf(Chart.render(Map.of())).at("/initContainers/1");
+
+    // Then
+    assertThat(sidecar.path("volumeMounts").findValuesAsText("name"))
+        .containsExactly("state", "host-recovery");
+    assertThat(sidecar.at("/securityContext/capabilities").toString())
+        .isEqualTo("{\"drop\":[\"ALL\"]}");
+  }
+
+  private void assertStays(String content) {
+    await()
+        .during(Duration.ofMillis(400))
+        .untilAsserted(() -> assertThat(copy).hasContent(content));
+    assertThat(script.isAlive()).isTrue();
+  }
+}
