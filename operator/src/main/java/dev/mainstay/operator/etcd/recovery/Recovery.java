@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan written once, when the quorum was lost; null if there is none
  * @param replacedAt since when a new, smaller cluster has had a quorum; null if there is none
+ * @param apiFailed whether the API has failed while there was a plan, and so depends on this etcd
  */
-public record Recovery(Roster roster, @Nullable RecoveryPlan plan, @Nullable Instant replacedAt) {
-  public static final Recovery NONE = new Recovery(Roster.NONE, null, null);
+public record Recovery(
+    Roster roster, @Nullable RecoveryPlan plan, @Nullable Instant replacedAt, boolean apiFailed) {
+  public static final Recovery NONE = new Recovery(Roster.NONE, null, null, false);
 
   /** A cluster that stays smaller for this long is meant to be smaller. */
   private static final Duration LONGEST = Duration.ofDays(1);
@@ -37,23 +39,24 @@ public record Recovery(Roster roster, @Nullable RecoveryPlan plan, @Nullable Ins
     if (seen.quorate()) {
       Instant since = replacedAt == null ? now : replacedAt;
       return replaced && seen.participating() < roster.voters() && now.isBefore(since.plus(LONGEST))
-          ? new Recovery(roster, followed(seen) ? plan : null, since)
-          : new Recovery(roster.after(seen, now), null, null);
+          ? new Recovery(roster, followed(seen) ? plan : null, since, apiFailed)
+          : new Recovery(roster.after(seen, now), null, null, false);
     }
+    boolean failed = !targets.apiReachable() || (plan != null && apiFailed);
     if (plan == null && view.state() == State.QuorumLost) {
       Roster last = roster.after(seen, now);
-      return new Recovery(last, RecoveryPlanner.plan(targets, view, last, pagePort), null);
+      return new Recovery(last, RecoveryPlanner.plan(targets, view, last, pagePort), null, failed);
     }
-    return replaced ? this : new Recovery(roster.after(seen, now), plan, replacedAt);
+    return replaced ? this : new Recovery(roster.after(seen, now), plan, replacedAt, failed);
   }
 
   /**
-   * The plan to publish. An API that takes writes shows that a stacked etcd works, even if this
-   * replica cannot reach it, and then a plan would invite its destruction.
+   * The plan to publish. An API that takes writes shows that its etcd works, even if this replica
+   * cannot reach it, and then a plan would invite its destruction.
    */
   public Optional<RecoveryPlan> published(EtcdTargets targets, TopologyView view) {
     boolean works =
-        targets.endpoints().isEmpty()
+        (apiFailed || targets.endpoints().isEmpty())
             && targets.apiReachable()
             && replacedAt == null
             && view.state() != State.QuorumLost;

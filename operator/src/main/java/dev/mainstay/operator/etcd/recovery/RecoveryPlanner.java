@@ -70,7 +70,8 @@ final class RecoveryPlanner {
   private static Step save(int voters, int pagePort) {
     return new Step(
         ("Save this plan, and do each step once. It stays the same until the old cluster has its"
-                + " quorum back, or %s voters take part in the new one.")
+                + " quorum back, or %s voters take part in the new one. While etcd has a quorum,"
+                + " follow only the steps that bring members back.")
             .formatted(voters),
         "curl -s 127.0.0.1:" + pagePort + " >mainstay-plan.txt");
   }
@@ -129,9 +130,9 @@ final class RecoveryPlanner {
             .map(p -> position(p).committed())
             .reduce(position(source).applied(), (a, b) -> Long.compareUnsigned(a, b) < 0 ? b : a);
     Instant tookPart = source.tookPart();
-    return ("The next steps use the data of %s, which %s. They lose the %s entries of the raft log"
-            + " that it is known to lack, and whatever the others accepted after they were last"
-            + " seen.")
+    return ("The next steps use the data of %s, which %s. It is %s entries behind the highest"
+            + " index that was seen. These are lost, and whatever the others accepted after they"
+            + " were last seen.")
         .formatted(
             source.title(),
             tookPart == null

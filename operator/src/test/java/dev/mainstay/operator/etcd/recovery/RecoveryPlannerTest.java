@@ -70,7 +70,7 @@ class RecoveryPlannerTest {
     // Then
     assertThat(text(plan))
         .contains("cp-1, which last took part at 2026-11-21T10:01:20Z")
-        .contains("lose the 5000 entries");
+        .contains("is 5000 entries behind");
   }
 
   @ParameterizedTest(name = "external: {0}")

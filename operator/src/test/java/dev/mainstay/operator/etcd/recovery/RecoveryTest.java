@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a plan begins and ends. */
 class RecoveryTest {
@@ -84,9 +85,11 @@ class RecoveryTest {
     assertThat(replica.watch(Duration.ofHours(4)).plan()).isEmpty();
   }
 
-  @Test
-  void noPlanWhileTheApiWorksAndOnlyThisReplicaCannotAskEtcd() {
+  @ParameterizedTest(name = "external: {0}")
+  @ValueSource(booleans = {false, true})
+  void noPlanWhileTheApiWorksAndOnlyThisReplicaCannotAskEtcd(boolean external) {
     // Given
+    replica.external = external;
     lost();
     replica.apiWorks = true;
 
