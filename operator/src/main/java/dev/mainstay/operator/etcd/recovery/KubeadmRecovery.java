@@ -1,5 +1,12 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.ANY_MANIFEST;
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.FIND_DATA;
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.PARK;
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.PARKED_MANIFEST;
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.SET_ASIDE;
+import static dev.mainstay.operator.etcd.recovery.KubeadmNode.START;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,42 +19,6 @@ import java.util.stream.Collectors;
  * all of them can be pasted at once.
  */
 final class KubeadmRecovery {
-  private static final String FOLDERS =
-      """
-      live=/etc/kubernetes/manifests parked=/etc/kubernetes/mainstay-stopped
-      """;
-
-  private static final String RUNNING =
-      """
-      running() { crictl ps -q --label io.kubernetes.pod.namespace=kube-system --name "^($1)\\$"; }
-      """;
-
-  /** Finds the data on the host. After an earlier restore it is often not where kubeadm put it. */
-  private static final String FIND_DATA =
-      """
-      volume() { grep -B2 'name: etcd-data$' $yaml | sed -n "s/^[ -]*$1: //p"; }
-      data=$(flag data-dir); data=$(volume path)${data#"$(volume mountPath)"}
-      [ -d "$data" ] && [ -z "$(flag wal-dir)" ] || refuse "$yaml has unusual data folders."
-      """;
-
-  private static final String PARK =
-      """
-      mkdir -p $parked; echo "$data" >$parked/data; rm -rf "$data/restored"
-      for f in etcd kube-apiserver; do [ ! -e $live/$f.yaml ] || mv $live/$f.yaml $parked/; done
-      sync; ids=$(running 'etcd|kube-apiserver')
-      for id in $ids; do crictl stop -t 30 "$id"; done
-      """;
-
-  private static final String SET_ASIDE =
-      """
-      [ ! -e "$data/member" ] || mv "$data/member" "$data/member.lost-$(date +%s)"
-      """;
-
-  private static final String START =
-      """
-      sync; mv $parked/etcd.yaml $parked/kube-apiserver.yaml $live/
-      """;
-
   private final Peer survivor;
   private final List<Peer> others;
   private final String etcdctl;
@@ -55,14 +26,7 @@ final class KubeadmRecovery {
   private KubeadmRecovery(int clientPort, Peer survivor, List<Peer> others) {
     this.survivor = survivor;
     this.others = others;
-    this.etcdctl =
-        RUNNING
-            + """
-            ctl() { crictl exec "$(running etcd)" etcdctl --endpoints=https://127.0.0.1:%s \\
-             %s "$@"; }
-            works() { ctl member list >/dev/null 2>&1; }
-            """
-                .formatted(clientPort, Shell.KUBEADM_TLS);
+    this.etcdctl = KubeadmNode.etcdctl(clientPort);
   }
 
   static List<Step> steps(int clientPort, Peer survivor, List<Peer> others) {
@@ -82,7 +46,8 @@ final class KubeadmRecovery {
   private Step stopOthers() {
     return Step.of(
         Procedure.STOP_OTHERS,
-        anyManifest(others, "the other nodes"),
+        ANY_MANIFEST,
+        KubeadmNode.only(others, "the other nodes"),
         withoutQuorum(),
         FIND_DATA,
         "systemctl stop kubelet\n",
@@ -92,7 +57,8 @@ final class KubeadmRecovery {
   private Step stop() {
     return Step.of(
         on("stop etcd and the API server. This refuses while another node answers."),
-        anyManifest(List.of(survivor), survivor.title()),
+        ANY_MANIFEST,
+        onlySurvivor(),
         Step.alone(others),
         withoutQuorum(),
         FIND_DATA,
@@ -103,7 +69,8 @@ final class KubeadmRecovery {
   private Step restore() {
     return Step.of(
         on("make a cluster of one out of a copy of its data."),
-        parkedManifest(List.of(survivor), survivor.title()),
+        PARKED_MANIFEST,
+        onlySurvivor(),
         """
         pod=mainstay-restore-$(date +%%s) name=$(flag name) url=$(flag initial-advertise-peer-urls)
         rm -rf "$data/restoring" "$data/restored"
@@ -117,19 +84,20 @@ final class KubeadmRecovery {
           volumes: [{name: data, hostPath: {path: "$data"}}]
           containers:
           - name: $pod
-            image: $(sed -n 's/^ *image: //p' $yaml)
+            image: ${ETCD_IMAGE:-$(sed -n 's/^ *image: //p' $yaml)}
             imagePullPolicy: IfNotPresent
             volumeMounts: [{name: data, mountPath: /data}]
-            command: [%s, snapshot, restore, /data/member/snap/db, --data-dir=/data/restoring,
+            command: [%1$s, snapshot, restore, /data/member/snap/db, --data-dir=/data/restoring,
               "--name=$name", "--initial-cluster=$name=$url", "--initial-advertise-peer-urls=$url",
-              --initial-cluster-token=$pod, %s]
+              --initial-cluster-token=$pod, %2$s]
         END
         trap 'rm -f $live/$pod.yaml' EXIT; mv $parked/$pod.yaml $live/
         for _ in $(seq 300); do
           id=$(crictl ps -aq --state exited --name $pod); [ -z "$id" ] || break; sleep 2
         done
         [ -n "$id" ] || refuse "the pod $pod has not ended in 10 minutes. Read the kubelet's log."
-        crictl inspect "$id" | grep -q '"exitCode": 0' || { crictl logs "$id"; refuse "the restore failed."; }
+        crictl inspect "$id" | grep -q '"exitCode": 0' || { crictl logs "$id" || true
+          refuse "the restore failed. If the image has no %1$s, set ETCD_IMAGE to one that has."; }
         chown -R --reference="$data/member" "$data/restoring"
         mv "$data/restoring" "$data/restored"
         """
@@ -143,7 +111,8 @@ final class KubeadmRecovery {
             "start with the copy. Before this step you can still go back: move the files *.yaml"
                 + " from /etc/kubernetes/mainstay-stopped to /etc/kubernetes/manifests on each"
                 + " node, and start its kubelet."),
-        parkedManifest(List.of(survivor), survivor.title()),
+        PARKED_MANIFEST,
+        onlySurvivor(),
         "[ -d \"$data/restored/member\" ] || refuse \"the step before has not succeeded.\"\n",
         Step.alone(others),
         SET_ASIDE,
@@ -166,25 +135,32 @@ final class KubeadmRecovery {
     return Step.of(
         Procedure.RETURN
             + " Then start it with empty data, as root on that node, and go on with its step below.",
-        parkedManifest(others, "the other nodes"),
+        PARKED_MANIFEST,
         Step.ANSWERS,
         """
-        answers %s || refuse "etcd on %s does not answer."
-        own=$(flag initial-advertise-peer-urls) n=0; cluster=$(flag name)=$own
+        own=$(flag initial-advertise-peer-urls) kubelet='' n=0; cluster=$(flag name)=$own,peer0=%s
         for url in %s; do
           at=$(echo "${url#*//}" | sed 's|:\\([0-9]*\\)$|/\\1|; s/[][]//g') n=$((n + 1))
-          if [ "$url" != "$own" ] && answers "$at"; then cluster=$cluster,peer$n=$url; fi
+          if [ "$url" = "$own" ]; then kubelet=${at%%/*}/10250
+          elif answers "$at"; then cluster=$cluster,peer$n=$url; fi
         done
+        [ -n "$kubelet" ] || refuse "this step is for the other nodes."
+        answers %s || refuse "etcd on %s does not answer."
         sed -i -e '/--initial-cluster-state=/d' \\
           -e "s|^\\(.*--initial-cluster\\)=.*|\\1=$cluster\\n\\1-state=existing|" $yaml
         """
             .formatted(
+                Shell.word(survivor.urls()),
+                KubeadmNode.urls(others, " "),
                 Step.peerPorts(List.of(survivor)),
-                survivor.title(),
-                Shell.word(survivor.urls()) + " " + urls(others, " ")),
+                survivor.title()),
         SET_ASIDE,
         START,
-        "systemctl start kubelet\n");
+        """
+        systemctl start kubelet
+        for _ in $(seq 60); do if answers "$kubelet"; then exit; fi; sleep 1; done
+        refuse "the kubelet has not started in a minute. Read its log."
+        """);
   }
 
   /** A voter that does not start would cost a cluster of one its quorum. A learner does not. */
@@ -236,31 +212,7 @@ final class KubeadmRecovery {
     return "On " + survivor.title() + ", as root, " + action;
   }
 
-  private static String anyManifest(List<Peer> owners, String where) {
-    return FOLDERS
-        + "yaml=$live/etcd.yaml; [ -e $yaml ] || yaml=$parked/etcd.yaml\n"
-        + belongsTo(owners, where);
-  }
-
-  private static String parkedManifest(List<Peer> owners, String where) {
-    return FOLDERS
-        + """
-        yaml=$parked/etcd.yaml
-        [ -e $yaml ] && [ ! -e $live/etcd.yaml ] || refuse "the step that stops etcd has not run here."
-        data=$(cat $parked/data)
-        """
-        + belongsTo(owners, where);
-  }
-
-  private static String belongsTo(List<Peer> owners, String where) {
-    return """
-    flag() { sed -n "s/^ *- --$1=//p" $yaml; }
-    case $(flag initial-advertise-peer-urls) in %s) ;; *) refuse "this step is for %s." ;; esac
-    """
-        .formatted(urls(owners, "|"), where);
-  }
-
-  private static String urls(List<Peer> peers, String separator) {
-    return peers.stream().map(p -> Shell.word(p.urls())).collect(Collectors.joining(separator));
+  private String onlySurvivor() {
+    return KubeadmNode.only(List.of(survivor), survivor.title());
   }
 }

@@ -1,8 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,29 +23,6 @@ public final class Shell {
   /** Quotes any text as one word for a POSIX shell. */
   public static String word(String text) {
     return HARMLESS.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
-
-  /**
-   * An etcdctl command with the options to reach only this member. For a stacked etcd it runs in
-   * the member's pod. For an external one it needs the three files of the Secret in the current
-   * folder. Empty if the member has no usable address.
-   */
-  public static Optional<String> etcdctl(EtcdTargets targets, Finding finding) {
-    if (targets.endpoints().isEmpty()) {
-      return Optional.ofNullable(finding.node())
-          .map(
-              node ->
-                  "kubectl -n kube-system exec "
-                      + word("etcd-" + node)
-                      + " -- etcdctl"
-                      + loopback(targets)
-                      + KUBEADM_TLS);
-    }
-    return clientUrl(finding.member()).map(url -> "etcdctl --endpoints=" + word(url) + SECRET_TLS);
-  }
-
-  static String loopback(EtcdTargets targets) {
-    return " --endpoints=https://127.0.0.1:" + targets.clientPort();
   }
 
   public static Optional<String> clientUrl(Member member) {

@@ -50,7 +50,7 @@ class KubeadmRecoveryTest {
       machine.host = "127.0.36." + machine.id;
       machine.peerPort = PEER_PORT;
     }
-    for (String tool : List.of("crictl", "systemctl", "sync")) {
+    for (String tool : List.of("crictl", "systemctl", "sync", "sleep")) {
       Path file = write("bin/" + tool, tool.equals("crictl") ? CRICTL : "#!/bin/sh\n");
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
@@ -136,7 +136,7 @@ class KubeadmRecoveryTest {
     assertThat(node.resolve("manifests/etcd.yaml"))
         .content()
         .contains(
-            "    - --initial-cluster=cp-3=https://127.0.36.3:23801,peer1=https://127.0.36.1:23801\n"
+            "    - --initial-cluster=cp-3=https://127.0.36.3:23801,peer0=https://127.0.36.1:23801\n"
                 + "    - --initial-cluster-state=existing\n");
   }
 
