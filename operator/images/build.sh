@@ -31,6 +31,6 @@ cp "$jar" "$staged/mainstay-operator.jar"
 tests=$here/../src/test training=$staged/training/src/test
 mkdir -p "$training/java" "$training/resources"
 cp "$tests"/java/dev/mainstay/operator/training/*.java \
-  "$tests"/java/dev/mainstay/operator/etcd/client/{FakeEtcd,TestTls}.java "$training/java/"
+  "$tests"/java/dev/mainstay/operator/etcd/client/{FakeEtcd,FakeMetrics,FakeMetricsPort,TestTls}.java "$training/java/"
 cp -r "$tests/resources/etcd-tls" "$training/resources/"
 build "$image" "$staged"
