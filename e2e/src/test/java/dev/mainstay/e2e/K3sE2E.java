@@ -2,7 +2,6 @@ package dev.mainstay.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.chart.Chart;
@@ -18,7 +17,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.k3s.K3sContainer;
-import org.testcontainers.utility.DockerImageName;
 
 /**
  * Tests the parts that only the API server does: schema, CEL rules, defaults and server-side apply.
@@ -40,10 +37,7 @@ class K3sE2E {
 
   @BeforeAll
   static void start() {
-    Optional<String> missing = K3sImage.missing();
-    missing.ifPresent(why -> System.out.println("K3sE2E skipped: " + why));
-    assumeTrue(missing.isEmpty(), missing.orElse(""));
-    k3s = new K3sContainer(DockerImageName.parse(K3sImage.NAME));
+    k3s = K3sImage.containerOrSkip(K3sE2E.class);
     k3s.start();
     client =
         new KubernetesClientBuilder()

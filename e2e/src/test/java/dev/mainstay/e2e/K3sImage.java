@@ -1,5 +1,7 @@
 package dev.mainstay.e2e;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
@@ -10,16 +12,26 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.testcontainers.DockerClientFactory;
+import org.testcontainers.k3s.K3sContainer;
+import org.testcontainers.utility.DockerImageName;
 
 /** The image of k3s. Not every machine can download it. */
 final class K3sImage {
-  static final String NAME = "rancher/k3s:v1.34.1-k3s1";
+  private static final String NAME = "rancher/k3s:v1.34.1-k3s1";
   private static final int PULL_SECONDS = 60;
 
   private K3sImage() {}
 
+  /** Returns a container that is not started yet. Without the image, it skips the test. */
+  static K3sContainer containerOrSkip(Class<?> test) {
+    Optional<String> missing = missing();
+    missing.ifPresent(why -> System.out.println(test.getSimpleName() + " skipped: " + why));
+    assumeTrue(missing.isEmpty(), missing.orElse(""));
+    return new K3sContainer(DockerImageName.parse(NAME));
+  }
+
   /** Pulls the image if necessary. Returns why it cannot be used, or empty if it can. */
-  static Optional<String> missing() {
+  private static Optional<String> missing() {
     Optional<String> engine = RequiresDocker.Condition.engineMissing();
     if (engine.isPresent()) {
       return engine;
