@@ -30,7 +30,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: One more failure stops etcd {{ "{{ $labels.topology }}" }}.
-      description: Quorum stands, but no further member may fail. Take no node down; bring back the member that kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} names.
+      description: Quorum stands, but no further member may fail. Take no node down; repair the member or the link that kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} names.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdtoleranceexhausted
   # A replica that is cut off says Unknown, and one alone may miss a member: all have to say it.
   - alert: MainstayEtcdAtRisk

@@ -162,7 +162,10 @@ public record StatusView(
         .orElse(allKnown ? new Fact("none", Mark.UNKNOWN) : Fact.UNKNOWN);
   }
 
-  /** Every etcd that has a member on the node has to allow it. Without a member, any may answer. */
+  /**
+   * Every etcd that has a member on the node has to allow it. Without a known member, every etcd
+   * has to.
+   */
   private static Fact mayGoDown(String node, List<EtcdReport> topologies) {
     List<EtcdTopologyStatus> all = topologies.stream().map(EtcdReport::status).toList();
     List<EtcdTopologyStatus> here =
@@ -178,7 +181,7 @@ public record StatusView(
     if (answers.isEmpty() || answers.size() < here.size()) {
       return Fact.UNKNOWN;
     }
-    boolean safe = here.isEmpty() ? answers.contains(true) : !answers.contains(false);
+    boolean safe = !answers.contains(false);
     return new Fact(safe ? "yes" : "no", Mark.of(safe));
   }
 

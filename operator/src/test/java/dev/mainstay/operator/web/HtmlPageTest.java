@@ -117,6 +117,25 @@ class HtmlPageTest {
     assertThat(view.mayGoDown()).contains("EtcdTopology events: ", "EtcdTopology main: ");
   }
 
+  /** The node may run a member that was not matched with it. */
+  @Test
+  void nodeWithoutMemberNeedsEveryEtcdToAllowItsLoss() throws IOException {
+    // Given
+    String unmatched = ETCD.replace("THIRD", "elsewhere");
+    var topologies =
+        List.of(
+            etcd("events", unmatched.replace("[\"cp-1\"]", "[\"cp-3\"]")), etcd("main", unmatched));
+
+    // When
+    StatusView view = view(topologies);
+
+    // Then
+    assertThat(view.nodes())
+        .filteredOn(node -> node.name().equals("cp-3"))
+        .extracting(node -> node.mayGoDown().text())
+        .containsExactly("no");
+  }
+
   @Test
   void apiServerOfNodeThatOnlyRunsEtcdIsNotKnown() throws IOException {
     assertThat(view("etcd-3").nodes())
@@ -153,6 +172,10 @@ class HtmlPageTest {
   }
 
   private static StatusView view(String thirdNode) throws IOException {
+    return view(List.of(etcd("main", ETCD.replace("THIRD", thirdNode))));
+  }
+
+  private static StatusView view(List<EtcdReport> topologies) {
     var sights = new TreeMap<String, NodeSight>();
     sights.put("cp-1", new NodeSight("cp-1", null, null, 9));
     sights.put("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
@@ -168,7 +191,7 @@ class HtmlPageTest {
     return StatusView.of(
         "Seen from node cp-3.",
         List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
-        List.of(etcd("main", ETCD.replace("THIRD", thirdNode))),
+        topologies,
         NOW,
         "the text page\n");
   }

@@ -59,7 +59,9 @@ public final class Reasons {
                   + few(concerns, findings)
                   + others(concerns, findings);
           case Degraded -> problems(findings) + others(concerns, findings);
-          case Healthy -> "all voters take part.";
+          // A member may be missing already, because a worse state has a hold time.
+          case Healthy ->
+              problems(findings).isEmpty() ? "all voters take part." : problems(findings);
         };
     return Excerpt.cut(text.strip(), MAX);
   }

@@ -2,11 +2,23 @@ package dev.mainstay.operator.etcd.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReasonsTest {
+  @Test
+  void missingMemberIsNamedWhileStateIsStillHealthy() {
+    // Given
+    Assessment seen = SimulatedEtcd.withDown(3, 1).rounds(2).latest();
+
+    // When, Then
+    assertThat(Reasons.of(State.Healthy, seen, Set.of())).startsWith("cp-3: no answer");
+  }
+
   /** The schema refuses an even {@code expectations.members}. */
   @ParameterizedTest
   @CsvSource({"3, correct the field", "4, remove the field"})
