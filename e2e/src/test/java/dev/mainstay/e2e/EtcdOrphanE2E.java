@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 @RequiresDocker
 @Tag("whole")
 class EtcdOrphanE2E {
-  /** A member without a node counts as an orphan after 15 minutes. A join is complete by then. */
-  private static final Duration ORPHANED = Duration.ofMinutes(20);
+  /** The 15 minutes begin when etcd gives up its connections to the member, which takes minutes. */
+  private static final Duration ORPHANED = Duration.ofMinutes(25);
 
   private static final String REMOVE = "/plannedActions/0";
 
