@@ -14,7 +14,7 @@ final class StaticPods {
       """
       cd /etc/kubernetes
       cp "manifests/$1.yaml" .
-      for flag in "${@:2}"; do sed -i "s/^\\( *\\)- $1\\$/&\\n\\1- $flag/" "$1.yaml"; done
+      for flag in "${@:2}"; do sed -i "s|^\\( *\\)- $1\\$|&\\n\\1- $flag|" "$1.yaml"; done
       mv "$1.yaml" manifests/
       """;
 
