@@ -6,19 +6,15 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
-import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
-import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
 import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
-import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.kube.Nodes;
@@ -35,7 +31,6 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +219,9 @@ public final class Main {
     var endpointMetrics = new EndpointMetrics(observer, surroundings::expiries, clock, registry);
     var conditionMetrics = new ConditionMetrics(registry);
     ReplicaMetrics.register(registry, this::leading, () -> session != null);
+    var reports =
+        new ReplicaReports(
+            settings.node(), clock, observer, targets, etcd, () -> session != null, this::leading);
     return new HttpPages(
             new InetSocketAddress(settings.httpPort()),
             threads,
@@ -244,45 +242,12 @@ public final class Main {
               return registry.scrape();
             })
         .text(MetricsPort.PATH, etcdMetrics::excerpt)
-        .json("/observations", this::observations)
-        .report("/status", this::status, () -> page().text(), () -> HtmlPage.of(page().view()));
-  }
-
-  private ReplicaPage page() {
-    Instant now = clock.instant();
-    return new ReplicaPage(
-        settings.node(),
-        now,
-        session != null,
-        leading(),
-        observer.endpoints().stream()
-            .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
-            .toList(),
-        etcd.reports());
-  }
-
-  private PeerTransitions.Observations observations() {
-    Map<String, List<Transition>> seen = new LinkedHashMap<>();
-    observer.endpoints().forEach(e -> seen.put(e, observer.view(e).transitions()));
-    Map<String, HolderSight> holders = new LinkedHashMap<>();
-    Instant now = clock.instant();
-    observer.endpoints().forEach(e -> holders.put(e, observer.view(e).holders(now)));
-    return new PeerTransitions.Observations(settings.node(), seen, holders);
-  }
-
-  private Map<String, Object> status() {
-    Map<String, Object> page = new LinkedHashMap<>();
-    page.put("node", settings.node());
-    page.put("time", clock.instant());
-    page.put("apiReachable", session != null);
-    page.put("leading", leading());
-    Map<String, Object> endpoints = new LinkedHashMap<>();
-    observer.endpoints().forEach(e -> endpoints.put(e, observer.view(e)));
-    page.put("endpoints", endpoints);
-    List<EtcdReport> reports = etcd.reports();
-    page.put("etcd", reports.getFirst());
-    page.put("moreEtcd", reports.subList(1, reports.size()));
-    return page;
+        .json("/observations", reports::observations)
+        .report(
+            "/status",
+            reports::status,
+            () -> reports.page().text(),
+            () -> HtmlPage.of(reports.page().view()));
   }
 
   private boolean leading() {

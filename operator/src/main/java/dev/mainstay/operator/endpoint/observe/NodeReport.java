@@ -165,63 +165,38 @@ public record NodeReport(
   }
 
   NodeReport withInterfaces(List<Nic> others) {
-    return new NodeReport(
-        node,
-        vrrp,
-        config,
-        loadBalancers,
-        others,
-        listening,
-        speaksVrrp,
-        kubelet,
-        woken,
-        alsoAnswering,
-        excluded);
+    return with(others, woken, alsoAnswering, excluded);
   }
 
   public NodeReport withWoken(Map<String, Integer> counts) {
+    return with(interfaces, counts, alsoAnswering, excluded);
+  }
+
+  public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
+    return with(interfaces, woken, machines, excluded);
+  }
+
+  public NodeReport withExcluded(Collection<String> nodes) {
+    return with(interfaces, woken, alsoAnswering, List.copyOf(nodes));
+  }
+
+  private NodeReport with(
+      List<Nic> nics,
+      Map<String, Integer> counts,
+      Map<String, List<String>> machines,
+      List<String> nodes) {
     return new NodeReport(
         node,
         vrrp,
         config,
         loadBalancers,
-        interfaces,
+        nics,
         listening,
         speaksVrrp,
         kubelet,
         counts,
-        alsoAnswering,
-        excluded);
-  }
-
-  public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
-    return new NodeReport(
-        node,
-        vrrp,
-        config,
-        loadBalancers,
-        interfaces,
-        listening,
-        speaksVrrp,
-        kubelet,
-        woken,
         machines,
-        excluded);
-  }
-
-  public NodeReport withExcluded(Collection<String> nodes) {
-    return new NodeReport(
-        node,
-        vrrp,
-        config,
-        loadBalancers,
-        interfaces,
-        listening,
-        speaksVrrp,
-        kubelet,
-        woken,
-        alsoAnswering,
-        List.copyOf(nodes));
+        nodes);
   }
 
   /** Virtual IPs on which clients reach this node. */

@@ -1,0 +1,62 @@
+package dev.mainstay.operator.runtime;
+
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.PeerTransitions;
+import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.report.EtcdReport;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** The content of a replica's pages. It comes from the probes, and needs no API server. */
+record ReplicaReports(
+    String node,
+    Clock clock,
+    EndpointObserver observer,
+    Targets targets,
+    EtcdWatches etcd,
+    BooleanSupplier apiReachable,
+    BooleanSupplier leading) {
+  ReplicaPage page() {
+    Instant now = clock.instant();
+    return new ReplicaPage(
+        node,
+        now,
+        apiReachable.getAsBoolean(),
+        leading.getAsBoolean(),
+        observer.endpoints().stream()
+            .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
+            .toList(),
+        etcd.reports());
+  }
+
+  PeerTransitions.Observations observations() {
+    Map<String, List<Transition>> seen = new LinkedHashMap<>();
+    observer.endpoints().forEach(e -> seen.put(e, observer.view(e).transitions()));
+    Map<String, HolderSight> holders = new LinkedHashMap<>();
+    Instant now = clock.instant();
+    observer.endpoints().forEach(e -> holders.put(e, observer.view(e).holders(now)));
+    return new PeerTransitions.Observations(node, seen, holders);
+  }
+
+  Map<String, Object> status() {
+    Map<String, Object> page = new LinkedHashMap<>();
+    page.put("node", node);
+    page.put("time", clock.instant());
+    page.put("apiReachable", apiReachable.getAsBoolean());
+    page.put("leading", leading.getAsBoolean());
+    Map<String, Object> endpoints = new LinkedHashMap<>();
+    observer.endpoints().forEach(e -> endpoints.put(e, observer.view(e)));
+    page.put("endpoints", endpoints);
+    List<EtcdReport> reports = etcd.reports();
+    page.put("etcd", reports.getFirst());
+    page.put("moreEtcd", reports.subList(1, reports.size()));
+    return page;
+  }
+}
