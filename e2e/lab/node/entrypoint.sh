@@ -49,7 +49,7 @@ touch /run/lab-ready
 log "ready"
 
 while true; do
-  if [[ -s /var/lib/kubelet/config.yaml ]]; then
+  if [[ -s /var/lib/kubelet/config.yaml && ! -e /run/kubelet.stopped ]]; then
     KUBELET_KUBEADM_ARGS=""
     [[ ! -e /var/lib/kubelet/kubeadm-flags.env ]] || . /var/lib/kubelet/kubeadm-flags.env
     log "kubelet starts"

@@ -27,21 +27,6 @@ class EtcdRecoveryE2E {
   private static final String FILE = "/var/lib/mainstay/recovery.txt";
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /** A lab node has no systemd. Its first process runs the kubelet while it has a configuration. */
-  private static final String SYSTEMCTL =
-      """
-      systemctl() {
-        local config=/var/lib/kubelet/config.yaml
-        case "$*" in
-          'stop kubelet')
-            mv $config $config.stopped
-            for _ in 1 2; do pkill -KILL -x kubelet || true; sleep 1; done ;;
-          'start kubelet') mv $config.stopped $config ;;
-          *) return 1 ;;
-        esac
-      }
-      """;
-
   private Mainstay mainstay;
   private KubeadmCluster cluster;
   private LabNode survivor;
@@ -168,7 +153,7 @@ class EtcdRecoveryE2E {
   }
 
   private ExecResult paste(LabNode node, String lines) {
-    ExecResult result = cluster.exec(node, LONG, "bash", "-c", SYSTEMCTL + lines);
+    ExecResult result = cluster.exec(node, LONG, "bash", "-c", lines);
     System.out.println("recovery on " + node.name() + ": " + result);
     return result;
   }
