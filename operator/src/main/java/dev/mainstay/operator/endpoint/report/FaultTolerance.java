@@ -85,9 +85,8 @@ public final class FaultTolerance implements AddressSurvival {
     if (view.nodes().isEmpty() || others.stream().anyMatch(Optional::isEmpty)) {
       return new Outlook(
           Truth.UNKNOWN,
-          "not every node has given its status lately, so whether ControlPlaneEndpoint %s outlives"
-                  .formatted(endpoint)
-              + " it is not known");
+          "not every node of ControlPlaneEndpoint %s has given its status lately"
+              .formatted(endpoint));
     }
     return new Outlook(
         Truth.FALSE,

@@ -23,7 +23,7 @@ final class KubeadmNode {
       FOLDERS
           + """
           yaml=$parked/etcd.yaml
-          [ -e $yaml ] && [ ! -e $live/etcd.yaml ] || refuse "the step that stops etcd has not run here."
+          [ -e $yaml ] && [ ! -e $live/etcd.yaml ] || refuse "etcd is not stopped here: it is too early for this step, or it is done."
           data=$(cat $parked/data)
           """;
 

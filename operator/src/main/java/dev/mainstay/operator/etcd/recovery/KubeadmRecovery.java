@@ -92,6 +92,7 @@ final class KubeadmRecovery {
               --initial-cluster-token=$pod, %2$s]
         END
         trap 'rm -f $live/$pod.yaml' EXIT; mv $parked/$pod.yaml $live/
+        echo "Waiting for the pod $pod."
         for _ in $(seq 300); do
           id=$(crictl ps -aq --state exited --name $pod); [ -z "$id" ] || break; sleep 2
         done
@@ -179,7 +180,7 @@ final class KubeadmRecovery {
           id=$(listed | cut -d, -f1)
           if [ -z "$id" ]; then ctl member add %4$s --learner --peer-urls="$url" || true
           elif ctl member promote "$id" 2>/dev/null; then exit; fi
-          sleep 5
+          echo "Waiting for %2$s. It must have been started with empty data."; sleep 5
         done
         ctl member remove "$id"
         refuse "%2$s has not caught up in 10 minutes. Read its log with crictl, stop it, and empty it again."

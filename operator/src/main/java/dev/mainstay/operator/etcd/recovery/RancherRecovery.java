@@ -70,7 +70,7 @@ enum RancherRecovery {
         only(others, "the other nodes"),
         Step.ANSWERS,
         """
-        if systemctl -q is-enabled %1$s; then refuse "the step that stops etcd has not run here."; fi
+        if systemctl -q is-enabled %1$s; then refuse "etcd is not stopped here: it is too early for this step, or it is done."; fi
         answers %2$s || refuse "etcd on %3$s does not answer."
         join=/etc/rancher/%4$s/config.yaml.d/zz-mainstay.yaml; mkdir -p "${join%%/*}"
         printf 'server: "%%s"\\ntoken-file: %%s\\n' %5$s $server/token >$join

@@ -71,7 +71,7 @@ public record RecoveryFile(Instant date, String body) {
         ("Go on only if the others cannot be started with their data, and are certainly switched"
                 + " off or stopped: a node that is cut off from them looks the same from here. The"
                 + " steps make a new cluster from the data of %s, and lose what only the others"
-                + " have. Follow the file of exactly one node, best the one that ran last.")
+                + " have. Follow the file of exactly one node, best the one that ran last (journalctl --list-boots).")
             .formatted(own.title()));
     Instant tookPart = own.tookPart();
     if (tookPart == null || tookPart.plus(ABSENT).isBefore(now)) {

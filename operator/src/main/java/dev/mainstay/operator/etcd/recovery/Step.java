@@ -36,7 +36,8 @@ record Step(String text, String commands) {
         refuse() { echo "Refused: $*" >&2; exit 1; }
         """
             + String.join("", parts)
-            + ")");
+            // Not ") && echo": before &&, the shell would ignore set -e.
+            + ")\n[ $? = 0 ] && echo Done.");
   }
 
   /**
@@ -48,7 +49,7 @@ record Step(String text, String commands) {
         + """
         for at in %s; do
           if answers "$at" || answers "${at%%/*}/10250"; then
-            refuse "${at%%/*} answers. Wait for the quorum, or stop it with the step above."
+            refuse "${at%%/*} answers. Wait for the quorum. Stop it only if it has none, and was not recovered."
           fi
         done
         """

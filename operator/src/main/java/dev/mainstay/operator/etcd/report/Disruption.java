@@ -107,7 +107,7 @@ record Disruption(
     if (worst != Objection.NONE) {
       sentences.add(
           safe.isEmpty()
-              ? "None of them may be taken down now."
+              ? "No node may be taken down now."
               : "Only " + titles(safe, " or ") + " may be taken down now.");
       rulings.remove(Objection.NONE);
     }
@@ -127,7 +127,7 @@ record Disruption(
       Objection objection, List<Ruling> rulings, TopologyView view, DisruptionRule rule) {
     String titles = titles(rulings, ", ");
     return switch (objection) {
-      case NONE -> "Any one of them may be taken down now: %s.".formatted(titles);
+      case NONE -> "Any one of these may be taken down now: %s.".formatted(titles);
       case QUORUM -> "The quorum needs %s.".formatted(titles);
       case UNMATCHED ->
           ("The quorum may need %s, because no node has the name or an address of these members:"
@@ -137,7 +137,7 @@ record Disruption(
           "The quorum needs %s, because %s. Check port 2380 between them."
               .formatted(titles, view.links().describe(view.latest()));
       case CORDON ->
-          "The quorum needs %s while these nodes are cordoned: %s. Uncordon a node that stays."
+          "The quorum needs %s while these nodes are cordoned: %s. Uncordon those that you will not take down."
               .formatted(titles, String.join(", ", rule.leaving()));
       case ADDRESS, ADDRESS_UNKNOWN ->
           "The virtual IPs may need %s: %s.".formatted(titles, addressProblems(rulings));

@@ -50,7 +50,10 @@ final class Summary {
         yield now < 0
             ? "how many more may fail is not known."
             : now == 0
-                ? "losing one more stops %s.".formatted(stacked ? "the API server" : "every write")
+                ? "losing one more %s %s."
+                    .formatted(
+                        view.links().broken().isEmpty() ? "stops" : "can stop",
+                        stacked ? "the API server" : "every write")
                 : now == 1 ? "1 more may fail." : now + " more may fail.";
       }
     };

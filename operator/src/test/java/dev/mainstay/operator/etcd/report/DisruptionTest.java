@@ -144,7 +144,7 @@ class DisruptionTest {
     // Then
     assertThat(message)
         .isEqualTo(
-            "None of them may be taken down now. The quorum needs cp-1, cp-2. The virtual IPs may need"
+            "No node may be taken down now. The quorum needs cp-1, cp-2. The virtual IPs may need"
                 + " cp-3: no other node can hold it.");
   }
 
