@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +23,12 @@ final class Reconcilers implements AutoCloseable {
   /** The first resource is often created after the operator, and the CRDs may be replaced later. */
   private static final int ROUNDS_PER_DEFINITION_LOOK = 360;
 
-  private final CountDownLatch started = new CountDownLatch(1);
+  /** Both together are shorter than the rest of the lease at the time when renewing is given up. */
+  private static final Duration TO_FINISH = Duration.ofMillis(1200);
+
+  private static final Duration TO_END_WHEN_INTERRUPTED = Duration.ofMillis(300);
+
+  private final ReconcileThreads threads = new ReconcileThreads();
   private final Operator operator;
   private final Thread upkeep;
 
@@ -49,10 +53,9 @@ final class Reconcilers implements AutoCloseable {
                     .withCloseClientOnStop(false)
                     .withMetrics(metrics)
                     .withUseSSAToPatchPrimaryResource(true)
-                    .withExecutorService(Executors.newThreadPerTaskExecutor(this::reconcileThread))
+                    .withExecutorService(Executors.newThreadPerTaskExecutor(threads))
                     .withWorkflowExecutorService(Executors.newVirtualThreadPerTaskExecutor())
-                    // Shorter than the rest of the lease at the time when renewing is given up.
-                    .withReconciliationTerminationTimeout(Duration.ofMillis(1500))
+                    .withReconciliationTerminationTimeout(TO_END_WHEN_INTERRUPTED)
                     .withCacheSyncTimeout(Duration.ofSeconds(10))
                     // The default handler would end the process, and with it the probes and pages.
                     .withInformerStoppedHandler(
@@ -96,30 +99,13 @@ final class Reconcilers implements AutoCloseable {
       operator.stop();
       throw new IllegalStateException("told to end while starting");
     }
-    started.countDown();
-  }
-
-  /**
-   * Delays all reconciles until everything has started. JOSDK starts the reconciler of a kind when
-   * its caches are filled, but also when waiting for them was interrupted. A reconciler that then
-   * sees no ConfigMaps would give the nodes new numbers.
-   */
-  private Thread reconcileThread(Runnable reconcile) {
-    return Thread.ofVirtual()
-        .unstarted(
-            () -> {
-              try {
-                started.await();
-                reconcile.run();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+    threads.open();
   }
 
   @Override
   public void close() {
     upkeep.interrupt();
+    threads.close(TO_FINISH);
     operator.stop();
   }
 }
