@@ -175,7 +175,7 @@ class KubeadmRecoveryTest {
             - --initial-advertise-peer-urls=https://127.0.36.%1$s:%5$s
             - --initial-cluster=cp-%1$s=https://127.0.36.%1$s:%5$s
             - --name=cp-%1$s
-            image: registry.k8s.io/etcd:3.6.6-0
+            image: etcd:3.6.6-0
             volumeMounts:
             - mountPath: %3$s
               name: etcd-data
