@@ -2,6 +2,7 @@ package dev.mainstay.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
@@ -23,8 +24,8 @@ class SilenceE2E {
               + "|configmaps)\".*verb=\"(APPLY|PATCH|POST|PUT|DELETE)\".*\\} (\\d+)");
 
   /**
-   * Long enough for a periodic reconcile of each resource. Too short for two heartbeats of
-   * EtcdTopology, one every minute.
+   * Long enough for a periodic reconcile of each resource. Too short for two heartbeats of a
+   * resource, one every minute.
    */
   private static final Duration WATCHED = Duration.ofSeconds(40);
 
@@ -41,14 +42,21 @@ class SilenceE2E {
       mainstay.awaitSafe(SharedCluster.LONG);
       Waiting.sleep(AFTER_SETTLING);
       EtcdTopologyStatus before = mainstay.topology().getStatus().withoutReadings();
+      ControlPlaneEndpointStatus endpoint = withoutHeartbeat(mainstay);
       Map<String, Long> written = writtenMeanwhile(mainstay.cluster());
       EtcdTopologyStatus after = mainstay.topology().getStatus().withoutReadings();
       if (before.equals(after) || attempt == ATTEMPTS) {
+        assertThat(withoutHeartbeat(mainstay)).isEqualTo(endpoint);
         assertSilence(written);
         return;
       }
       System.out.printf("etcd changed meanwhile%n  from %s%n  to   %s%n", before, after);
     }
+  }
+
+  private static ControlPlaneEndpointStatus withoutHeartbeat(Mainstay mainstay) {
+    ControlPlaneEndpointStatus status = mainstay.endpoint().getStatus();
+    return status.with(status.conditions(), null);
   }
 
   private static Map<String, Long> writtenMeanwhile(KubeadmCluster cluster) {
@@ -65,7 +73,9 @@ class SilenceE2E {
   }
 
   private static void assertSilence(Map<String, Long> written) {
-    assertThat(written.getOrDefault("controlplaneendpoints", 0L)).isZero();
+    assertThat(written.getOrDefault("controlplaneendpoints", 0L))
+        .as("one heartbeat a minute")
+        .isLessThanOrEqualTo(1);
     assertThat(written.getOrDefault("daemonsets", 0L)).isZero();
     assertThat(written.getOrDefault("configmaps", 0L)).isZero();
     assertThat(written.getOrDefault("etcdtopologies", 0L))
