@@ -23,19 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Cases: {@code src/test/resources/golden/children/{case}}. */
 class ChildrenGoldenTest {
   private static final ChildSettings SETTINGS =
-      new ChildSettings(
-          "main",
-          "mainstay-system",
-          0,
-          "mainstay/dataplane:dev",
-          "mainstay/dataplane:dev",
-          true,
-          8000,
+      settings(
           Map.of("node-role.kubernetes.io/control-plane", ""),
           Set.of("cp-1", "cp-2"),
-          "abcdef0123",
-          List.of(),
-          9430,
           Layout.KUBEADM);
 
   @Test
@@ -161,6 +151,11 @@ class ChildrenGoldenTest {
   }
 
   private static ChildSettings withoutSelector(Layout layout) {
+    return settings(Map.of(), Set.of(), layout);
+  }
+
+  private static ChildSettings settings(
+      Map<String, String> selector, Set<String> seated, Layout layout) {
     return new ChildSettings(
         "main",
         "mainstay-system",
@@ -169,8 +164,8 @@ class ChildrenGoldenTest {
         "mainstay/dataplane:dev",
         true,
         8000,
-        Map.of(),
-        Set.of(),
+        selector,
+        seated,
         "abcdef0123",
         List.of(),
         9430,
