@@ -19,7 +19,9 @@
 
   <modules>
     <module>crds</module>
-    <module>operator</module>
+    <module>operator/protocol</module>
+    <module>operator/agent</module>
+    <module>operator/controller</module>
     <module>e2e</module>
   </modules>
 

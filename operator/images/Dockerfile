@@ -1,5 +1,5 @@
 # The image of all containers: the operator, the node agent, HAProxy and keepalived. build.sh stages the
-# context: this file, the operator's lib/ and jar, interpreted.txt, dataplane/, training/ and the host's CA bundle.
+# context: this file, the operator's lib/, two jars, interpreted.txt, dataplane/, training/ and the host's CA bundle.
 
 # Before the first FROM: the training has to run with the options of the image, object layout above all.
 # Heap: what a collector once touched stays resident, and young space is touched whole. So it starts at
@@ -81,7 +81,7 @@ RUN for name in mainstay-check mainstay-renew; do \
 # A native image would need reflection lists for Fabric8 and Jackson.
 FROM runtime AS training
 COPY lib /app/lib
-COPY mainstay-operator.jar /app/mainstay-operator.jar
+COPY mainstay-operator.jar mainstay-agent.jar /app/
 COPY interpreted.txt /app/
 COPY training /training
 # The cache remembers the time stamps of the jars; the same ones in every build, in whole seconds as an
@@ -100,8 +100,8 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay
  && train /app/mainstay-operator.aot "$JVM_OPTIONS" \
       /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.runtime.Main \
  && train /app/mainstay-agent.aot "$AGENT_OPTIONS" \
-      /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.agent.runtime.AgentMain \
- && echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-operator.jar" >/app/agent.options
+      /opt/java/bin/java -cp /app/mainstay-agent.jar dev.mainstay.operator.agent.runtime.AgentMain \
+ && echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-agent.jar" >/app/agent.options
 
 FROM debian:trixie-slim AS packages
 COPY ca-certificates.crt /tmp/ca-certificates.crt
@@ -127,7 +127,7 @@ COPY --from=packages / /
 COPY --from=runtime /opt/java /opt/java
 # From where the caches were made, not from the context, which has other time stamps.
 COPY --from=training /app/lib /app/lib
-COPY --from=training /app/mainstay-operator.jar /app/*.aot /app/agent.options /app/interpreted.txt /app/
+COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/interpreted.txt /app/
 # As JDK_JAVA_OPTIONS, so that every option is its own whatever a manifest quotes, and one may be
 # replaced without a new image. The agent's container replaces all of them.
 ARG JVM_OPTIONS

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the image of all containers from this checkout and operator/target.
+# Builds the image of all containers from this checkout and the jars that Maven has built.
 #
 #   build.sh [IMAGE]      default mainstay/mainstay:dev
 set -euo pipefail
@@ -8,11 +8,12 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=operator/images/image.sh
 source "$here/image.sh"
 
-target=$here/../target
+target=$here/../controller/target
 image=${1:-mainstay/mainstay:dev}
-jar=$(find "$target" -maxdepth 1 -name 'mainstay-operator-*.jar' ! -name '*-sources.jar' 2>/dev/null | LC_ALL=C sort | tail -n 1)
-if [[ -z $jar || ! -d $target/lib ]]; then
-  echo "$image not built: no jar in operator/target. Run ./mvnw -pl operator -am package first." >&2
+jar_in() { find "$1" -maxdepth 1 -name 'mainstay-*.jar' ! -name '*-sources.jar' 2>/dev/null | LC_ALL=C sort | tail -n 1 || true; }
+jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target")
+if [[ -z $jar || -z $agent || ! -d $target/lib ]]; then
+  echo "$image not built: a jar is missing. Run ./mvnw -pl operator/controller -am package first." >&2
   exit 1
 fi
 if ! docker image inspect "$base_image" >/dev/null 2>&1; then
@@ -27,8 +28,9 @@ cp "$here/Dockerfile" "$here/interpreted.txt" "$staged/"
 cp -r "$here/dataplane" "$staged/dataplane"
 cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"
+cp "$agent" "$staged/mainstay-agent.jar"
 # What the training is made of; it is compiled in the build and stays out of the image.
-tests=$here/../src/test training=$staged/training/src/test
+tests=$here/../controller/src/test training=$staged/training/src/test
 mkdir -p "$training/java" "$training/resources"
 cp "$tests"/java/dev/mainstay/operator/training/*.java \
   "$tests"/java/dev/mainstay/operator/etcd/client/{FakeEtcd,FakeMetrics,FakeMetricsPort,TestTls}.java "$training/java/"

@@ -60,8 +60,7 @@ class StatusPageE2E {
   /** The page that the operator's tests compare with. Here it is the value of an attribute. */
   private static String page() throws IOException {
     return Files.readString(
-            Checkout.root()
-                .resolve("operator/src/test/resources/golden/page/browser/holder-died.html"))
+            Checkout.root().resolve("operator/golden/page/browser/holder-died.html"))
         .replace("&", "&amp;")
         .replace("\"", "&quot;");
   }

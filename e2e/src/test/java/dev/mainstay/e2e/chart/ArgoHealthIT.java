@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What Argo CD shows for the statuses that the operator's own tests produce. */
 @RequiresDocker
 class ArgoHealthIT {
-  private static final Path STATUSES =
-      Path.of("../operator/src/test/resources/golden/status/endpoint");
+  private static final Path STATUSES = Path.of("../operator/golden/status/endpoint");
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({

@@ -22,7 +22,8 @@ class ShellScriptsIT {
 
   static List<String> scripts() throws IOException {
     List<String> scripts = new ArrayList<>();
-    for (String folder : List.of("e2e/lab", "e2e/src", "operator/images", "operator/src")) {
+    for (String folder :
+        List.of("e2e/lab", "e2e/src", "operator/images", "operator/controller/src")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
         files
             .map(file -> ROOT.relativize(file).toString())

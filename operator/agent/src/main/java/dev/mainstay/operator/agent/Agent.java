@@ -1,0 +1,260 @@
+package dev.mainstay.operator.agent;
+
+import dev.mainstay.operator.agent.node.AddressKeep;
+import dev.mainstay.operator.agent.node.AddressWait;
+import dev.mainstay.operator.agent.node.ConfigFolder;
+import dev.mainstay.operator.agent.node.Executor;
+import dev.mainstay.operator.agent.node.HolderCheck;
+import dev.mainstay.operator.agent.node.HostFiles;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Redirect;
+import dev.mainstay.operator.agent.node.SourceWatch;
+import dev.mainstay.operator.agent.rules.Adoption;
+import dev.mainstay.operator.agent.rules.Answers;
+import dev.mainstay.operator.agent.rules.Guard;
+import dev.mainstay.operator.agent.rules.Keepalived.Task;
+import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.agent.rules.KubeVipWatch;
+import dev.mainstay.operator.agent.rules.Look;
+import dev.mainstay.operator.agent.rules.Report;
+import dev.mainstay.operator.agent.rules.Retirement;
+import dev.mainstay.operator.agent.rules.Reunion;
+import dev.mainstay.operator.agent.rules.Strays;
+import dev.mainstay.operator.agent.rules.Takeover;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The work of the agent. It accepts configurations for keepalived, watches keepalived itself, and
+ * reports.
+ */
+public final class Agent {
+  /** The kubelet's configuration changes about once in the life of a cluster. */
+  private static final int KUBELET_MILLIS = 60_000;
+
+  /** On a node with few connections the kernel needs some milliseconds for its list of sockets. */
+  private static final int SOCKETS_MILLIS = 5000;
+
+  /** A round has a dozen parts, and most of them take less than a millisecond. */
+  private static final int LONG_PART_MILLIS = 20;
+
+  private final Machine machine;
+  private final ConfigFolder source;
+  private final HostFiles host;
+  private final Programs programs;
+  private final Executor executor;
+  private final SourceWatch sources;
+  private final AddressWait wait;
+  private final AddressKeep keep;
+  private final Configuration configuration;
+  private final Redirect redirect;
+  private final Takeover takeover = new Takeover();
+  private final Adoption adoption = new Adoption();
+  private final Guard guard;
+  private final Strays strays = new Strays();
+  private final Retirement retirement = new Retirement();
+  private final KubeVipWatch kubeVip = new KubeVipWatch();
+  private final Reunion reunion = new Reunion();
+  private final Report report;
+  private Map<String, LoadBalancer> loadBalancers = Map.of();
+  private String kubelet = "";
+  private long kubeletRead = -KUBELET_MILLIS;
+  private List<Integer> listening = List.of();
+  private boolean speaksVrrp;
+  private long socketsRead = -SOCKETS_MILLIS;
+
+  /** The process that adds and removes the virtual IPs, as the last round saw it. */
+  private Task vrrp = Task.NONE;
+
+  /** What one round found out. {@code digests}: of the tokens that may read the report. */
+  public record Findings(NodeReport report, int backends, List<String> digests) {
+    public Findings {
+      digests = List.copyOf(digests);
+    }
+  }
+
+  public Agent(Machine machine, ConfigFolder source, HostFiles host, SourceWatch sources) {
+    this.machine = machine;
+    this.source = source;
+    this.host = host;
+    this.sources = sources;
+    this.programs = new Programs(machine);
+    this.executor = new Executor(machine);
+    var holders = new HolderCheck(machine, () -> {});
+    this.wait = new AddressWait(machine, holders, executor);
+    this.keep = new AddressKeep(machine, holders, executor);
+    this.configuration =
+        new Configuration(machine, source, this::look, adoption, takeover, this::guard);
+    this.redirect = new Redirect(machine, this::watchKeepalived);
+    this.guard = new Guard(machine.label());
+    this.report = new Report(source.node());
+    adoption.resume(look());
+  }
+
+  /** Everything that is done once a second, and whenever something changes. */
+  public Findings round() {
+    part(this::configure);
+    part(() -> loadBalancers = programs.loadBalancers());
+    part(this::watchKubeVip);
+    part(keep::look); // before keepalived gives the addresses up
+    Look look = look(); // one for all rules, because it takes a sixth of the agent's CPU time
+    vrrp = look.keepalived().vrrp();
+    part(() -> executor.carryOut(retirement.next(look, machine.label())));
+    part(() -> executor.carryOut(guard.next(look)));
+    part(() -> executor.carryOut(kubeVip.next(look, machine.label())));
+    part(() -> sources.look(look.links()));
+    part(() -> lend(look));
+    part(() -> redirect.next(look));
+    part(() -> standIn(redirect.standsIn(look)));
+    part(() -> executor.carryOut(strays.next(look, guard.fault())));
+    part(() -> executor.carryOut(reunion.next(look, guard.fault())));
+    return new Findings(report(look), look.backends(), host.acceptedTokens());
+  }
+
+  /** On a busy node a part may take long, and keepalived may end in the meantime. */
+  private void part(Runnable part) {
+    long begun = machine.time().millis();
+    step(part);
+    if (machine.time().millis() - begun >= LONG_PART_MILLIS) {
+      watchKeepalived();
+    }
+  }
+
+  public boolean isKeepalivedFine() {
+    return guard.fault().isEmpty();
+  }
+
+  /**
+   * Looks only after keepalived, between two rounds. While it works, that costs much less than a
+   * round. While it does not, another node takes over, and this one must lose the virtual IPs soon.
+   */
+  public void watchKeepalived() {
+    boolean ended =
+        vrrp.runs() && !new Task(vrrp.pid(), machine.node().processState(vrrp.pid())).runs();
+    if (ended || !guard.fault().isEmpty()) {
+      guard();
+    }
+  }
+
+  private void guard() {
+    if (machine.files().active().exists()) {
+      step(
+          () -> {
+            Look look = look();
+            vrrp = look.keepalived().vrrp();
+            executor.carryOut(guard.next(look));
+          });
+    }
+  }
+
+  private void watchKubeVip() {
+    KeepalivedText active = machine.files().active();
+    if (!active.isKeepalived()) {
+      kubeVip.look(
+          active,
+          machine.node().links(),
+          machine.time().millis(),
+          programs::kubeVipAnswers,
+          this::withheld,
+          machine.time().now());
+    }
+  }
+
+  /** Whatever fails must not keep the agent from watching keepalived. */
+  private void step(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException e) {
+      machine.log().accept("a step of this round failed: " + e);
+    }
+  }
+
+  private void configure() {
+    switch (configuration.next()) {
+      // Now, because keepalived reads the files of new source addresses when it reloads.
+      case ACCEPTED -> sources.look(machine.node().links());
+      case LEFT -> redirect.end();
+      case NONE -> {}
+    }
+    configuration.reload();
+  }
+
+  private void lend(Look look) {
+    executor.carryOut(takeover.next(look, guard.fault()));
+    executor.carryOut(adoption.next(look, source::servedElsewhere));
+  }
+
+  /**
+   * Looks after virtual IPs that pass from one program to the other. Returns false if there are
+   * none.
+   */
+  public boolean await() {
+    return wait.look() || keep.look();
+  }
+
+  /** Whether the configuration in force has work for {@link #await}. */
+  public boolean mayPass() {
+    KeepalivedText active = machine.files().active();
+    return active.awaits() || !active.keeps().isEmpty();
+  }
+
+  /** kube-vip asks the load balancers the same before it announces an address by BGP. */
+  private Optional<String> withheld() {
+    if (loadBalancers.values().stream().noneMatch(Answers::allowsRoute)) {
+      return Optional.of("FAULT");
+    }
+    return programs.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");
+  }
+
+  private Look look() {
+    KeepalivedText active = machine.files().active();
+    return new Look(
+        machine.time().millis(),
+        active,
+        machine.files().waiting(),
+        active.isKeepalived() ? machine.files().states() : kubeVip.states(),
+        machine.files().keepalived(machine.node()),
+        machine.node().links(),
+        loadBalancers);
+  }
+
+  private void standIn(boolean may) {
+    if (may == machine.files().standsIn()) {
+      return;
+    }
+    if (may) {
+      machine.log().accept("no node has a load balancer that works: the API server stands in");
+    }
+    try {
+      machine.files().standIn(may);
+    } catch (IOException e) {
+      machine.log().accept("keepalived's check cannot be told: " + e.getMessage());
+    }
+  }
+
+  private NodeReport report(Look look) {
+    if (look.millis() - kubeletRead >= KUBELET_MILLIS) {
+      kubeletRead = look.millis();
+      kubelet = host.kubeletServer();
+    }
+    if (look.millis() - socketsRead >= SOCKETS_MILLIS) {
+      socketsRead = look.millis();
+      listening = machine.node().listening();
+      speaksVrrp = machine.node().speaksVrrp();
+    }
+    return report.next(
+        look,
+        new Report.Facts(
+            guard.fault(),
+            configuration.refused(),
+            redirect.problem(),
+            listening,
+            speaksVrrp,
+            kubelet),
+        machine.time().now());
+  }
+}

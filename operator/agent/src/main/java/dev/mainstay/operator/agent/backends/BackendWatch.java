@@ -1,0 +1,172 @@
+package dev.mainstay.operator.agent.backends;
+
+import dev.mainstay.operator.agent.node.HeldAddresses;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/**
+ * Watches the API servers while this node has a virtual IP. Other nodes have no clients. Safe for
+ * concurrent use.
+ */
+public final class BackendWatch {
+  /** A dead node is noticed within this time, and known for certain 1.3 s later. */
+  public static final int INTERVAL_MILLIS = 500;
+
+  private static final int FIRST_PROBES_MILLIS = 400;
+  private static final int POLL_MILLIS = 5;
+
+  private final Machine machine;
+  private final HeldAddresses held;
+  private final Network network;
+  private final LoadBalancers loadBalancers;
+  private final Executor threads;
+  private final Map<Backend, Watched> watched = new HashMap<>();
+  private volatile BackendStates states = BackendStates.NONE;
+  private Set<String> configurations = Set.of();
+  private volatile Set<String> addresses = Set.of();
+
+  /** Servers that were probed because this node got an address, and have no result yet. */
+  private final Set<Backend> suspects = ConcurrentHashMap.newKeySet();
+
+  /** {@code threads}: a server that is slow to answer must not delay the probes of the others. */
+  public BackendWatch(
+      Machine machine,
+      HeldAddresses held,
+      Network network,
+      LoadBalancers loadBalancers,
+      Executor threads) {
+    this.machine = machine;
+    this.held = held;
+    this.network = network;
+    this.loadBalancers = loadBalancers;
+    this.threads = threads;
+  }
+
+  /** Takes what the agent's round has learnt from the load balancers. For one thread. */
+  public void update(Map<String, LoadBalancer> reports) {
+    Set<String> running =
+        reports.values().stream()
+            .map(lb -> String.valueOf(lb.configHash()))
+            .collect(Collectors.toSet());
+    boolean known = running.equals(configurations) && !states.all().isEmpty();
+    List<Backend> all = known ? states.all() : loadBalancers.backends();
+    configurations = running;
+    states = BackendStates.of(all, reports.values());
+  }
+
+  /** The API servers of the load balancers, as of the last {@link #update}. */
+  public List<Backend> all() {
+    return states.all();
+  }
+
+  /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
+  public boolean step() {
+    Set<String> now = held.get();
+    List<Backend> all = now.isEmpty() ? List.of() : states.all();
+    watched.keySet().retainAll(all);
+    boolean gained = !addresses.containsAll(now);
+    all.forEach(backend -> watched.computeIfAbsent(backend, Watched::new).probe(gained));
+    addresses = now;
+    return !now.isEmpty();
+  }
+
+  /**
+   * Waits briefly until the server of a dead former holder is marked down. It has the fewest
+   * connections, so a client that reconnects earlier is sent there, and loses half a second.
+   */
+  public void awaitFirstProbes() {
+    long end = machine.time().millis() + FIRST_PROBES_MILLIS;
+    while ((!addresses.containsAll(held.get()) || !suspects.isEmpty())
+        && machine.time().millis() < end) {
+      machine.time().sleep(POLL_MILLIS);
+    }
+  }
+
+  private interface Probe {
+    void run() throws IOException;
+  }
+
+  private final class Watched {
+    private final Backend backend;
+    private final DeadNodeWatch node;
+    private final FailingServerWatch server;
+    private final AtomicBoolean probing = new AtomicBoolean();
+    private final AtomicBoolean checking = new AtomicBoolean();
+    private final boolean remote;
+    private boolean wasDown;
+    private volatile String problem = "";
+
+    Watched(Backend backend) {
+      this.backend = backend;
+      remote = !backend.name().equals(machine.files().active().node());
+      node = new DeadNodeWatch(machine, backend, network, loadBalancers, () -> states);
+      server = new FailingServerWatch(machine, backend, network, loadBalancers, () -> states);
+    }
+
+    /** {@code suspected}: whether this node has just got an address, perhaps from a dead one. */
+    void probe(boolean suspected) {
+      if (remote && !probing.get() && (suspected || !answers())) {
+        if (suspected) {
+          suspects.add(backend);
+        }
+        var _ = start(probing, this::investigate);
+      }
+      // One more check after the server is up again, which makes the watch forget its failure.
+      boolean down = !states.isUp(backend);
+      if ((down || wasDown) && start(checking, server::check)) {
+        wasDown = down;
+      }
+    }
+
+    private void investigate() throws IOException {
+      try {
+        node.investigate(() -> suspects.remove(backend));
+      } finally {
+        suspects.remove(backend);
+      }
+    }
+
+    /** On the caller's thread, because waking another one would cost more than the probe. */
+    private boolean answers() {
+      try {
+        return node.answers();
+      } catch (IOException e) {
+        return false; // the investigation says why
+      }
+    }
+
+    /** Returns false if the same probe is still running. */
+    private boolean start(AtomicBoolean running, Probe probe) {
+      if (running.getAndSet(true)) {
+        return false;
+      }
+      threads.execute(
+          () -> {
+            try {
+              probe.run();
+            } catch (IOException e) {
+              complain("%s cannot be probed: %s".formatted(backend.name(), e));
+            } finally {
+              running.set(false);
+            }
+          });
+      return true;
+    }
+
+    private void complain(String text) {
+      if (!text.equals(problem)) {
+        machine.log().accept(text);
+      }
+      problem = text;
+    }
+  }
+}

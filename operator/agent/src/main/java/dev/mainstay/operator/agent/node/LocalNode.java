@@ -1,0 +1,225 @@
+package dev.mainstay.operator.agent.node;
+
+import dev.mainstay.operator.agent.kernel.NatChains;
+import dev.mainstay.operator.agent.rules.Bridge;
+import dev.mainstay.operator.agent.rules.Link;
+import dev.mainstay.operator.agent.rules.NatChain;
+import dev.mainstay.operator.agent.rules.Sockets;
+import dev.mainstay.operator.protocol.http.ConnectionPool;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The node on which this process runs. */
+public final class LocalNode implements Node {
+  private static final int COMMAND_SECONDS = 20;
+
+  /** Exit code of a process that was ended with SIGKILL. */
+  private static final int KILLED = 128 + 9;
+
+  private static final int CONNECT_MILLIS = 200;
+
+  /** Neighbours answer ARP within a millisecond; the rest is for a busy machine. */
+  private static final int ARP_MILLIS = 150;
+
+  private static final Pattern ARP_REPLY = Pattern.compile(" from \\S+ \\[([0-9A-Fa-f:]+)]");
+
+  /** No command of nft. */
+  private static final String END = "mainstay";
+
+  private final Interpreter shell = new Interpreter("sh");
+  private final Interpreter nft = new Interpreter("nft", "-i");
+  private final Questions questions;
+  private final ConnectionPool connections;
+
+  /** {@code millis}: a clock that never jumps. */
+  public LocalNode(LongSupplier millis) {
+    questions = new Questions(millis);
+    connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000);
+  }
+
+  @Override
+  public Output run(List<String> command, String input) {
+    try {
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      var _ =
+          process
+              .onExit()
+              .completeOnTimeout(process, COMMAND_SECONDS, TimeUnit.SECONDS)
+              .thenAccept(LocalNode::endHanging);
+      try (var writer = process.outputWriter(StandardCharsets.UTF_8)) {
+        writer.write(input);
+      } catch (IOException e) {
+        // The program has ended without reading its input; its output says why.
+      }
+      String text = text(process);
+      if (process.waitFor() == KILLED) {
+        return new Output(-1, command.getFirst() + " did not end");
+      }
+      return new Output(process.exitValue(), text);
+    } catch (IOException e) {
+      return new Output(-1, command.getFirst() + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Output(-1, command.getFirst() + " was interrupted");
+    }
+  }
+
+  /**
+   * Also ends the reading of its output. Nothing is done to a process that has ended by itself,
+   * because its output would be lost.
+   */
+  private static void endHanging(Process process) {
+    if (process.isAlive()) {
+      process.destroyForcibly();
+    }
+  }
+
+  private static String text(Process process) throws IOException {
+    try (var output = process.getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Override
+  public String nft(String line) {
+    try {
+      return nft.errors(line, END);
+    } catch (IOException e) {
+      return "Error: nft -i does not run";
+    }
+  }
+
+  @Override
+  public List<NatChain> natChains() {
+    try {
+      return NatChains.read();
+    } catch (IOException e) {
+      return List.of(); // nft fails for the same cause, and its error is reported
+    }
+  }
+
+  /** Java itself can send only SIGTERM and SIGKILL. */
+  @Override
+  public void signal(long pid, String name) {
+    try {
+      shell.send("kill -%s %d 2>/dev/null".formatted(name, pid));
+    } catch (IOException e) {
+      // The next signal starts a new shell.
+    }
+  }
+
+  @Override
+  public char processState(long pid) {
+    String stat = RunFolder.read(Path.of("/proc/" + pid + "/stat"));
+    // The name of the program is in brackets, and may contain some.
+    return stat == null || stat.isEmpty() ? ' ' : stat.charAt(stat.lastIndexOf(')') + 2);
+  }
+
+  @Override
+  public List<Link> links() {
+    return Bridge.withoutCopies(Links.read());
+  }
+
+  @Override
+  public Map<String, List<String>> neighbours(String nic, String source, List<String> addresses) {
+    Map<String, Process> questions = new LinkedHashMap<>();
+    Map<String, List<String>> answers = new HashMap<>();
+    try {
+      for (String address : addresses) {
+        questions.put(
+            address,
+            new ProcessBuilder("arping", "-b", "-c", "1", "-I", nic, "-s", source, address)
+                .redirectErrorStream(true)
+                .start());
+      }
+      Thread.sleep(ARP_MILLIS);
+      for (Map.Entry<String, Process> question : questions.entrySet()) {
+        // It would wait for a whole second. Now it prints what it has. Process.destroy() would
+        // close its output.
+        question.getValue().toHandle().destroy();
+        String output = text(question.getValue());
+        if (!output.contains("Sent 1 ")) {
+          return Map.of(); // this machine is too busy to know anything
+        }
+        answers.put(question.getKey(), macs(output));
+      }
+      return answers;
+    } catch (IOException e) {
+      return Map.of(); // as if nobody had answered
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Map.of();
+    } finally {
+      questions.values().forEach(Process::destroyForcibly);
+    }
+  }
+
+  private static List<String> macs(String output) {
+    List<String> macs = new ArrayList<>();
+    Matcher reply = ARP_REPLY.matcher(output);
+    while (reply.find()) {
+      macs.add(reply.group(1).toLowerCase(Locale.ROOT));
+    }
+    return macs;
+  }
+
+  @Override
+  public String ask(String host, int port, String path, Duration patience) {
+    return questions.ask(host, port, path, patience);
+  }
+
+  @Override
+  public Optional<String> page(int port, String path, Duration patience) {
+    var server = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
+    return connections.page(server, path, "", patience);
+  }
+
+  @Override
+  public boolean listens(String host, int port) {
+    return Questions.connects(host, port, CONNECT_MILLIS);
+  }
+
+  @Override
+  public List<Integer> listening() {
+    List<Integer> ports = new ArrayList<>();
+    for (String file : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
+      SocketList.read(
+          Path.of(file),
+          line -> {
+            OptionalInt port = Sockets.listening(line);
+            port.ifPresent(ports::add);
+            return port.isPresent();
+          });
+    }
+    return Sockets.reported(ports);
+  }
+
+  @Override
+  public boolean speaksVrrp() {
+    var found = new AtomicBoolean();
+    SocketList.read(
+        Path.of("/proc/net/raw"),
+        line -> {
+          found.set(Sockets.speaksVrrp(line));
+          return !found.get();
+        });
+    return found.get();
+  }
+}

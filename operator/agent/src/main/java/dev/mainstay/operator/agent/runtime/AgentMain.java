@@ -1,0 +1,236 @@
+package dev.mainstay.operator.agent.runtime;
+
+import dev.mainstay.operator.agent.Agent;
+import dev.mainstay.operator.agent.kernel.LinuxArp;
+import dev.mainstay.operator.agent.node.ArpWatch;
+import dev.mainstay.operator.agent.node.ConfigFolder;
+import dev.mainstay.operator.agent.node.HeldAddresses;
+import dev.mainstay.operator.agent.node.HostFiles;
+import dev.mainstay.operator.agent.node.LocalNode;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.node.SourceWatch;
+import dev.mainstay.operator.agent.node.StateReader;
+import dev.mainstay.operator.agent.pages.LoadBalancerPage;
+import dev.mainstay.operator.agent.pages.NodePages;
+import dev.mainstay.operator.agent.pages.PageServer;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReportWriter;
+import dev.mainstay.operator.protocol.report.PollPhase;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The process of the node agent. It runs until it is killed. Whatever fails is tried again, because
+ * nobody else watches keepalived.
+ */
+public final class AgentMain {
+  private static final long RETRY_MILLIS = 1000;
+
+  /** Between two looks while the virtual IPs may soon pass from one program to the other. */
+  private static final long WATCH_MILLIS = 250;
+
+  /** A process that dies closes its files first, and still seems to run for a moment. */
+  private static final long DYING_MILLIS = 1000;
+
+  private static final long STUCK_LOOK_MILLIS = 10_000;
+
+  /** With many addresses that are checked for other holders, a round may take a minute. */
+  private static final int STUCK_LOOKS = 12;
+
+  /** Between two looks while keepalived waits for another program, or does not work. */
+  private static final long LOOK_MILLIS = 100;
+
+  private final AgentClock clock = new AgentClock();
+  private final String version;
+  private final Machine machine;
+  private final Agent agent;
+  private final SourceWatch sources;
+  private final DeadConnections deadConnections;
+  private final ArpWatch arp = new ArpWatch(new LinuxArp(), this::log);
+  private final Figures figures;
+  private final NodePages pages;
+  private final Changes changes;
+
+  /** Number of rounds that have begun. */
+  private final AtomicLong rounds = new AtomicLong();
+
+  /** When keepalived last closed its FIFO. */
+  private volatile long closed = clock.millis();
+
+  /**
+   * Creates the agent.
+   *
+   * @param root folder in which the agent finds all its files; {@code /} except in tests
+   */
+  AgentMain(Map<String, String> env, Path root) throws IOException {
+    String node = env.getOrDefault("NODE_NAME", "");
+    var slot = PortSlot.of(Integer.parseInt(env.getOrDefault("MAINSTAY_SLOT_BASE", "9440")));
+    String jar = AgentMain.class.getPackage().getImplementationVersion();
+    version = jar == null ? "dev" : jar;
+    Path configurations = root.resolve("etc/mainstay/vip");
+    var files = new RunFolder(root.resolve("run/mainstay"));
+    machine = new Machine(new LocalNode(clock::millis), files, slot, clock, this::log);
+    var held = new HeldAddresses(machine);
+    sources = new SourceWatch(machine, held::update);
+    int pagePort = Integer.parseInt(env.getOrDefault("MAINSTAY_HTTP_PORT", "9430"));
+    deadConnections = new DeadConnections(machine, held, sources, pagePort);
+    agent =
+        new Agent(
+            machine,
+            new ConfigFolder(configurations, node),
+            new HostFiles(
+                root.resolve("etc/mainstay/token/accepted"), root.resolve("host/kubelet.conf")),
+            sources);
+    figures = new Figures(version);
+    pages =
+        new NodePages(
+            node,
+            () -> figures.text() + deadConnections.metrics(),
+            new LoadBalancerPage(slot.healthPortA()),
+            new LoadBalancerPage(slot.healthPortB()),
+            deadConnections::clientsPage);
+    changes = new Changes(configurations, files.folder().resolve("vrrp"));
+  }
+
+  /**
+   * The environment is that of the DaemonSet.
+   *
+   * @param args none, or in tests the folder that stands for {@code /}
+   */
+  public static void main(String[] args) throws IOException {
+    new AgentMain(System.getenv(), Path.of(args.length == 0 ? "/" : args[0])).run();
+  }
+
+  /** Never returns. */
+  void run() {
+    log(
+        "agent of slot %d, generation %d in force"
+            .formatted(machine.slot().number(), machine.files().active().generation()));
+    if (!System.getProperty("java.vm.info", "").contains("sharing")) {
+      log("the AOT cache does not fit the JVM's options or files: a start takes longer");
+    }
+    start("pages", this::serve);
+    start("states", this::readStates);
+    start("files", changes::watchFolders);
+    start("sources", sources::run);
+    start("rounds", this::endIfStuck);
+    round();
+    log("ready %d ms after the start of the JVM".formatted(figures.ready()));
+    start("wake-up", deadConnections::wakeClients);
+    start("backends", deadConnections::watchBackends);
+    start("exclusions", deadConnections::watchExclusions);
+    while (true) {
+      pause();
+      round();
+    }
+  }
+
+  /**
+   * Ends the process if a command hangs, so that its container restarts it. Counts looks and not
+   * time, because the whole process may have been frozen.
+   */
+  private void endIfStuck() {
+    long seen = -1;
+    for (int same = 0; same < STUCK_LOOKS; ) {
+      clock.sleep(STUCK_LOOK_MILLIS);
+      same = rounds.get() == seen ? same + 1 : 0;
+      seen = rounds.get();
+    }
+    log("the last round has not ended for two minutes: the agent starts again");
+    Runtime.getRuntime().halt(1);
+  }
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  /** The port may be in use for a while. The agent has to watch keepalived all the same. */
+  private void serve() throws IOException {
+    var at = new InetSocketAddress(machine.slot().statusPort());
+    try (var server = new PageServer(at, pages, clock::millis)) {
+      server.run();
+    }
+  }
+
+  /** The end of the FIFO tells that keepalived may have died, so nobody has to keep looking. */
+  private void readStates() throws IOException {
+    var reader = new StateReader(machine);
+    while (true) {
+      reader.readToEnd();
+      closed = clock.millis();
+      changes.tell();
+    }
+  }
+
+  /** Starts a thread that begins again after a second if its work ends. */
+  private void start(String name, Work work) {
+    Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(
+            () -> {
+              String complaint = "";
+              while (true) {
+                try {
+                  work.run();
+                } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                  // The last one also means that the node has no room for another process now.
+                  if (!complaint.equals(e.toString())) {
+                    complaint = e.toString();
+                    log(name + ": " + complaint);
+                  }
+                }
+                clock.sleep(RETRY_MILLIS);
+              }
+            });
+  }
+
+  private void round() {
+    rounds.incrementAndGet();
+    try {
+      Agent.Findings found = agent.round();
+      NodeReport report =
+          deadConnections.after(found).withAlsoAnswering(arp.next(found.report(), clock.millis()));
+      pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
+    } catch (RuntimeException e) {
+      log("this round failed: " + e);
+    }
+  }
+
+  private String status(NodeReport report) {
+    return NodeReportWriter.of(
+        new NodeReport.Answer(
+            machine.slot().number(), new NodeReport.Answer.Agent(version, clock.now()), report));
+  }
+
+  /** Waits for the next round or the next change, whichever comes first. */
+  private void pause() {
+    long end = clock.millis() + PollPhase.AGENT.after(Instant.now()).toMillis();
+    while (true) {
+      long look = lookAround();
+      long left = Math.max(0, end - clock.millis());
+      if (changes.await(Math.min(left, look)) || left <= look) {
+        return;
+      }
+      agent.watchKeepalived();
+    }
+  }
+
+  /** Does the work between two rounds. Returns the longest time until it is due again. */
+  private long lookAround() {
+    if (agent.await() || !agent.isKeepalivedFine() || clock.millis() - closed < DYING_MILLIS) {
+      return LOOK_MILLIS;
+    }
+    return agent.mayPass() ? WATCH_MILLIS : Long.MAX_VALUE;
+  }
+
+  private void log(String line) {
+    System.err.println(clock.now() + " " + line);
+  }
+}

@@ -1,0 +1,145 @@
+package dev.mainstay.operator.agent.runtime;
+
+import dev.mainstay.operator.agent.Agent;
+import dev.mainstay.operator.agent.backends.BackendWatch;
+import dev.mainstay.operator.agent.backends.ExclusionSource;
+import dev.mainstay.operator.agent.backends.ExclusionWatch;
+import dev.mainstay.operator.agent.backends.Haproxies;
+import dev.mainstay.operator.agent.backends.LocalNetwork;
+import dev.mainstay.operator.agent.kernel.LinuxTcp;
+import dev.mainstay.operator.agent.kernel.Tcp;
+import dev.mainstay.operator.agent.kernel.TcpSegment;
+import dev.mainstay.operator.agent.node.HeldAddresses;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.SourceWatch;
+import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import dev.mainstay.operator.agent.wakeup.OwnClients;
+import dev.mainstay.operator.agent.wakeup.PeerPages;
+import dev.mainstay.operator.agent.wakeup.WakeUp;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.PollPhase;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+
+/**
+ * Connects the parts that end dead connections of clients. They have threads of their own, because
+ * the agent's rounds must not wait for other nodes.
+ */
+final class DeadConnections {
+  private static final int SHORTEST_PAUSE_MILLIS = 5;
+
+  private final Machine machine;
+  private final Tcp tcp = new LinuxTcp();
+  private final Executor threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("probe-", 0).factory());
+  private final Changes wakeUpWork = new Changes();
+  private final Changes backendWork = new Changes();
+  private final OwnClients own;
+  private final WakeUp wakeUp;
+  private final BackendWatch backends;
+  private final ExclusionSource replicas;
+  private final ExclusionWatch exclusions;
+  private WakeUpConfig config = WakeUpConfig.NONE;
+
+  /** {@code pagePort}: of the operator's replicas. */
+  DeadConnections(Machine machine, HeldAddresses held, SourceWatch sources, int pagePort) {
+    this.machine = machine;
+    own = new OwnClients(machine, tcp, held);
+    PeerPages peers = PeerPages.overHttp(machine.slot().statusPort(), machine.time()::millis);
+    wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
+    var loadBalancers = new Haproxies(machine);
+    backends = new BackendWatch(machine, held, new LocalNetwork(), loadBalancers, threads);
+    replicas = new ExclusionSource(machine, pagePort, backends::all);
+    exclusions = new ExclusionWatch(machine, loadBalancers, sources::exclude);
+    held.onChange(backendWork::tell);
+  }
+
+  /** Called after each round. Adds the woken clients and the excluded nodes to its report. */
+  NodeReport after(Agent.Findings round) {
+    backends.update(round.report().loadBalancers());
+    WakeUpConfig active = machine.files().active().wakeUp();
+    if (!active.equals(config)) {
+      config = active;
+      wakeUpWork.tell();
+    }
+    wakeUp.fetch(round.digests(), threads);
+    return round.report().withWoken(wakeUp.woken()).withExcluded(exclusions.excluded().names());
+  }
+
+  Optional<String> clientsPage(InetAddress asking) {
+    return own.page(asking);
+  }
+
+  /** Never returns. */
+  void wakeClients() {
+    rehearse();
+    while (true) {
+      boolean isDue = !wakeUpWork.await(wakeUp.step());
+      if (isDue) {
+        backends.awaitFirstProbes();
+      }
+    }
+  }
+
+  /**
+   * The JVM generates the code for a native call at its first use, which a failover cannot wait
+   * for.
+   */
+  private void rehearse() {
+    InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+    int port = machine.slot().statusPort();
+    try {
+      tcp.established(any -> true, connection -> false);
+      try (Tcp.Sender sender = tcp.sender(loopback)) {
+        sender.send(TcpSegment.ACK, port, new InetSocketAddress(loopback, port));
+      }
+    } catch (IOException e) {
+      machine.log().accept("this node may not be able to wake clients: " + e.getMessage());
+    }
+  }
+
+  /** Never returns. */
+  void watchBackends() {
+    while (true) {
+      boolean watching = backends.step();
+      // Work that begins together with the agent's round costs less CPU time.
+      long untilBeat = PollPhase.AGENT.after(Instant.now()).toMillis();
+      long pause =
+          untilBeat > BackendWatch.INTERVAL_MILLIS + SHORTEST_PAUSE_MILLIS
+              ? untilBeat - BackendWatch.INTERVAL_MILLIS
+              : untilBeat;
+      var _ = backendWork.await(watching ? pause : Long.MAX_VALUE);
+    }
+  }
+
+  /** Never returns. */
+  void watchExclusions() {
+    while (true) {
+      exclusions.step(replicas.next(), backends.all());
+      machine.time().sleep(PollPhase.AGENT.after(Instant.now()).toMillis());
+    }
+  }
+
+  String metrics() {
+    return """
+    # HELP mainstay_agent_clients Client connections that this node lists for the other nodes.
+    # TYPE mainstay_agent_clients gauge
+    mainstay_agent_clients %d
+    # HELP mainstay_agent_clients_over_limit 1 if this node has more client connections than it lists.
+    # TYPE mainstay_agent_clients_over_limit gauge
+    mainstay_agent_clients_over_limit %d
+    # HELP mainstay_agent_wakeup_packets_total Packets sent to the clients of a former holder.
+    # TYPE mainstay_agent_wakeup_packets_total counter
+    mainstay_agent_wakeup_packets_total %d
+    # HELP mainstay_agent_wakeup_errors_total Such packets that the kernel refused to send.
+    # TYPE mainstay_agent_wakeup_errors_total counter
+    mainstay_agent_wakeup_errors_total %d
+    """
+        .formatted(own.listed(), own.overLimit() ? 1 : 0, wakeUp.segments(), wakeUp.errors());
+  }
+}

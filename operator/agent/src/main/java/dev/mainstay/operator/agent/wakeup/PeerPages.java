@@ -1,0 +1,42 @@
+package dev.mainstay.operator.agent.wakeup;
+
+import dev.mainstay.operator.protocol.http.ConnectionPool;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/** Fetches the page {@code /clients} of another node. Tests have a fake. */
+public interface PeerPages {
+  Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * Empty if no complete page arrives in time.
+   *
+   * @param source this node's address, by which the other one knows it
+   * @param digests of the status tokens. Pods that the node masquerades have its address, too, but
+   *     only the agents know these
+   */
+  Optional<String> fetch(String source, String peer, List<String> digests);
+
+  /** {@code millis}: a clock that never jumps. */
+  static PeerPages overHttp(int port, LongSupplier millis) {
+    Map<String, ConnectionPool> bySource = new ConcurrentHashMap<>();
+    return (source, peer, digests) ->
+        bySource
+            .computeIfAbsent(
+                source,
+                own ->
+                    new ConnectionPool(
+                        () -> millis.getAsLong() * 1_000_000, InetAddress.ofLiteral(own)))
+            .page(
+                new InetSocketAddress(InetAddress.ofLiteral(peer), port),
+                "/clients",
+                "Authorization: Node " + String.join(" ", digests) + "\r\n",
+                TIMEOUT);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.mainstay.operator.agent.node;
+
+import dev.mainstay.operator.agent.rules.Bridge;
+import dev.mainstay.operator.agent.rules.Held;
+import dev.mainstay.operator.agent.rules.Link;
+import dev.mainstay.operator.agent.rules.NatChain;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A node in memory, with a clock that advances only when the agent waits. Its kernel has addresses,
+ * which the command {@code ip} changes.
+ */
+public final class FakeNode implements Node, Time {
+  private final List<Held> held = new ArrayList<>();
+
+  /** Commands that changed something, and signals, in order. */
+  public final List<String> done = new ArrayList<>();
+
+  public final List<String> log = new ArrayList<>();
+
+  /** Answers to HTTP requests, by {@code host:port/path}. */
+  public final Map<String, String> answers = new HashMap<>();
+
+  /** Output of commands by their beginning. An output that begins with "Error" is a failure. */
+  public final Map<String, String> outputs = new LinkedHashMap<>();
+
+  public final Map<Long, Character> processes = new TreeMap<>();
+
+  /** Hardware addresses that answer ARP, by IP address. */
+  public final Map<String, List<String>> neighbours = new TreeMap<>();
+
+  /** Programs that accept connections, as {@code host:port}. */
+  public final Set<String> listening = new TreeSet<>();
+
+  public final List<NatChain> natChains = new ArrayList<>();
+
+  /** A command fails if its input has this text. */
+  public String refusedInput = "\0";
+
+  /** The node's date, which may jump. */
+  public String date = "2026-01-01";
+
+  /** How often the neighbours were asked. */
+  int asked;
+
+  private long millis;
+
+  public FakeNode() {
+    held.add(new Held("lo", "127.0.0.1/8", ""));
+    held.add(new Held("eth0", "192.0.2.11/24", ""));
+  }
+
+  public Machine machine(Path run) throws IOException {
+    return new Machine(this, new RunFolder(run), new PortSlot(0), this, log::add);
+  }
+
+  /** Adds an address, as people do by hand. */
+  public void add(String cidr, String nic) {
+    held.add(new Held(nic, cidr, ""));
+  }
+
+  /** Addresses besides the node's own ones, each with its interface. */
+  public List<String> addresses() {
+    return held.stream().skip(2).map(h -> h.cidr() + " " + h.nic()).toList();
+  }
+
+  @Override
+  public Output run(List<String> command, String input) {
+    String line = String.join(" ", command);
+    if (input.contains(refusedInput)) {
+      return new Output(1, "Error: Could not process rule: No such file or directory");
+    }
+    String failure =
+        outputs.entrySet().stream()
+            .filter(output -> line.startsWith(output.getKey()))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse("");
+    if (line.startsWith("ip -o addr show")) {
+      return new Output(0, show());
+    }
+    if (line.startsWith("ip addr")) {
+      done.add(line);
+      return new Output(change(command) ? 0 : 2, "");
+    }
+    if (command.getFirst().equals("arping")) {
+      done.add(line);
+    }
+    return new Output(failure.startsWith("Error") ? 1 : 0, failure);
+  }
+
+  private boolean change(List<String> command) {
+    String cidr = command.get(3);
+    String nic = command.get(5);
+    boolean known = held.removeIf(h -> h.cidr().equals(cidr) && h.nic().equals(nic));
+    if (!command.get(2).equals("del")) {
+      String label = command.contains("label") ? command.getLast() : "";
+      held.add(new Held(nic, cidr, label));
+      return true;
+    }
+    return known;
+  }
+
+  private String show() {
+    var text = new StringBuilder();
+    for (Held h : held) {
+      text.append(
+          "1: %s    inet %s scope global %s\\       valid_lft forever preferred_lft forever%n"
+              .formatted(h.nic(), h.cidr(), h.label().isEmpty() ? h.nic() : h.label()));
+    }
+    return text.toString();
+  }
+
+  @Override
+  public String nft(String line) {
+    done.add("nft " + line);
+    return outputs.getOrDefault("nft " + line.split(" ", 2)[0], "");
+  }
+
+  @Override
+  public List<NatChain> natChains() {
+    return natChains;
+  }
+
+  @Override
+  public void signal(long pid, String name) {
+    done.add("kill -%s %d".formatted(name, pid));
+    if (name.equals("KILL") || name.equals("TERM")) {
+      processes.clear();
+    }
+  }
+
+  @Override
+  public char processState(long pid) {
+    return processes.getOrDefault(pid, ' ');
+  }
+
+  @Override
+  public List<Link> links() {
+    Map<String, List<String>> byNic = new TreeMap<>();
+    held.forEach(h -> byNic.computeIfAbsent(h.nic(), nic -> new ArrayList<>()).add(h.cidr()));
+    return Bridge.withoutCopies(
+        byNic.entrySet().stream()
+            .map(
+                nic ->
+                    new Link(nic.getKey(), true, nic.getKey().equals("lo"), null, nic.getValue()))
+            .toList());
+  }
+
+  @Override
+  public Map<String, List<String>> neighbours(String nic, String source, List<String> addresses) {
+    asked++;
+    return neighbours;
+  }
+
+  @Override
+  public String ask(String host, int port, String path, Duration patience) {
+    return answers.getOrDefault(host + ":" + port + path.replaceFirst("\\?.*", ""), "");
+  }
+
+  @Override
+  public Optional<String> page(int port, String path, Duration patience) {
+    String answer = ask("127.0.0.1", port, path, patience);
+    return answer.contains(" 200 ")
+        ? Optional.of(answer.substring(answer.indexOf("\r\n\r\n") + 4))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean listens(String host, int port) {
+    return listening.contains(host + ":" + port);
+  }
+
+  @Override
+  public List<Integer> listening() {
+    return List.of(6443);
+  }
+
+  @Override
+  public boolean speaksVrrp() {
+    return true;
+  }
+
+  @Override
+  public long millis() {
+    return millis;
+  }
+
+  @Override
+  public String now() {
+    return date + "T00:00:00.%03dZ".formatted(millis % 1000);
+  }
+
+  @Override
+  public void sleep(long duration) {
+    millis += duration;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.mainstay.operator.endpoint;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
+import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.Workload;
+import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
+import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
+import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
+import dev.mainstay.operator.endpoint.keepalived.VipDaemonSet;
+import dev.mainstay.operator.endpoint.kubevip.BgpProvider;
+import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.report.ColdStart;
+import dev.mainstay.operator.endpoint.rollout.Provider;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** What should run on the nodes: on each one keepalived and two HAProxy. */
+final class DataPlane {
+  private final String namespace;
+  private final DataPlaneImages images;
+  private final List<String> pullSecrets;
+  private final Supplier<String> ca;
+  private final int pagePort;
+
+  /**
+   * These settings are the same for all endpoints.
+   *
+   * @param pullSecrets names of the Secrets that the images are pulled with
+   * @param ca hash of the certificate authorities of the API servers, now
+   * @param pagePort of the replicas' pages
+   */
+  DataPlane(
+      String namespace,
+      DataPlaneImages images,
+      List<String> pullSecrets,
+      Supplier<String> ca,
+      int pagePort) {
+    this.namespace = namespace;
+    this.images = images;
+    this.pullSecrets = pullSecrets;
+    this.ca = ca;
+    this.pagePort = pagePort;
+  }
+
+  /** The program that moves the virtual IPs of this endpoint. */
+  Provider provider(ControlPlaneEndpointSpec spec) {
+    return switch (spec.provider()) {
+      case HAProxyKeepalived -> new KeepalivedProvider();
+      case KubeVip -> {
+        Bgp bgp = spec.kubeVip().bgp();
+        yield bgp == null
+            ? new KubeVipProvider(images.kubeVip(), spec.kubeVip().lease())
+            : new BgpProvider(images.kubeVip(), bgp);
+      }
+    };
+  }
+
+  Rendering rendering(Snapshot seen, EndpointPlan plan) {
+    return new Rendering(
+        plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
+        provider(seen.spec())
+            .texts(seen, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(seen))));
+  }
+
+  /**
+   * The DaemonSets that run these files, ready to be applied; without load balancers while there is
+   * no API server.
+   */
+  Map<Component, Workload> workloads(
+      EndpointPlan plan, Rendering rendering, ChildSettings settings) {
+    Map<Component, Workload> workloads =
+        new TreeMap<>(provider(plan.spec()).workloads(plan, rendering.nodes(), settings));
+    workloads.put(
+        Component.VIP,
+        Workload.of(
+            settings.keepalived() ? VipDaemonSet.of(settings) : NodeAgent.daemonSet(settings)));
+    if (!rendering.loadBalancer().isEmpty()) {
+      ConfigMap config = ConfigMaps.loadBalancer(settings, rendering.loadBalancer());
+      String name = config.getMetadata().getName();
+      String hash = ConfigHash.of(rendering.loadBalancer());
+      for (Twin twin : Twin.values()) {
+        workloads.put(
+            twin.component(), Workload.of(LbDaemonSet.of(settings, twin, name, hash), config));
+      }
+    }
+    return workloads;
+  }
+
+  /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
+  ChildSettings settings(Snapshot seen, EndpointPlan plan) {
+    Set<String> seated = new TreeSet<>(plan.candidates());
+    seated.addAll(seen.writtenVrrp().keySet());
+    return settings(seen, plan.slot(), seated);
+  }
+
+  /** Settings for an endpoint that is being removed: no node keeps its pods. */
+  ChildSettings settingsOnRemoval(Snapshot seen) {
+    return settings(seen, seen.allocation().slot(), Set.of());
+  }
+
+  private ChildSettings settings(Snapshot seen, int slot, Set<String> seated) {
+    ControlPlaneEndpointSpec spec = seen.spec();
+    return new ChildSettings(
+        seen.name(),
+        namespace,
+        slot,
+        images.loadBalancer(spec),
+        images.vip(spec),
+        runsKeepalived(seen),
+        spec.loadBalancer().maxConnections(),
+        spec.nodeLabels(),
+        seated,
+        ca.get(),
+        pullSecrets,
+        pagePort,
+        seen.cluster().layout());
+  }
+
+  /**
+   * Also while the nodes change to kube-vip, until the last keepalived has given its addresses up.
+   */
+  private static boolean runsKeepalived(Snapshot seen) {
+    return seen.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
+        || seen.writtenVrrp().values().stream()
+            .anyMatch(
+                text ->
+                    seen.addresses().stream()
+                        .anyMatch(a -> NodeHead.runsVrrp(text, a) || NodeHead.keeps(text, a)));
+  }
+}

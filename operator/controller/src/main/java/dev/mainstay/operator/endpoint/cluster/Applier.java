@@ -1,0 +1,273 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.dataplane.Workload;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out one step. It uses server-side apply with one field manager, so a step can be
+ * repeated.
+ */
+public final class Applier {
+  private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final ObjectMapper json;
+  private final Clock clock;
+  private final Leases leases;
+
+  public Applier(KubernetesClient client, String namespace, ObjectMapper json, Clock clock) {
+    this.clock = clock;
+    this.client = client;
+    this.namespace = namespace;
+    this.leases = new Leases(client, namespace, clock);
+    this.json = json;
+  }
+
+  private void end(
+      Snapshot snapshot, Memory memory, boolean planned, String node, @Nullable String pod) {
+    if (planned) {
+      memory.replacedAt.put(node, snapshot.now());
+    }
+    log(snapshot, node, "pod %s deleted, another node has its Lease", String.valueOf(pod));
+    client.pods().inNamespace(namespace).withName(pod).delete();
+  }
+
+  /**
+   * Also deletes configurations that are not needed any more, if the step itself changes nothing.
+   * Throws KubernetesClientException if the API server refuses; the same step is tried again.
+   */
+  public void apply(
+      Snapshot snapshot,
+      Memory memory,
+      ChildSettings settings,
+      Allocation allocation,
+      Map<Component, Workload> wanted,
+      Step step) {
+    if (NodeHead.keepsAny(snapshot.writtenVrrp())) {
+      memory.providerChanged = snapshot.now();
+    }
+    switch (step) {
+      case Step.Apply a ->
+          applyComponent(snapshot, memory, settings, allocation, wanted, a.component());
+      case Step.Remove r -> delete(snapshot, r.component());
+      case Step.EndPredecessor e -> {
+        memory.providerChanged = snapshot.now();
+        leases.take(snapshot.name(), e.components());
+        e.components().forEach(component -> delete(snapshot, component));
+      }
+      case Step.ReplacePod r -> {
+        if (!r.component().balances()) {
+          memory.replacedAt.put(r.node(), snapshot.now());
+        }
+        log(snapshot, r.node(), "pod %s deleted, its replacement takes the new template", r.pod());
+        client.pods().inNamespace(namespace).withName(r.pod()).delete();
+      }
+      case Step.WriteVrrp w -> {
+        if (!NodeHead.runsVrrp(w.text())) {
+          leases.giveBack(snapshot.name());
+        }
+        writeVrrp(snapshot, settings, allocation, Map.of(w.node(), w.text()));
+      }
+      case Step.RestoreVrrp r -> writeVrrp(snapshot, settings, allocation, r.texts());
+      case Step.RemoveVrrp r -> {
+        Map<String, String> files = new TreeMap<>(snapshot.writtenVrrp());
+        files.remove(r.node());
+        log(snapshot, r.node(), "keepalived configuration taken away%s", "");
+        String key = ConfigMaps.vipKey(r.node());
+        replaced(snapshot, ConfigMaps.vip(settings, files, text(allocation)))
+            .ifPresent(
+                left -> {
+                  if (left.getData() != null && left.getData().containsKey(key)) {
+                    // Another field manager owns the key, so our apply did not remove it.
+                    client
+                        .resource(left)
+                        .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"data\":{\"%s\":null}}".formatted(key));
+                  }
+                  nudge(snapshot, r.node());
+                });
+      }
+      case Step.PassLeases p ->
+          p.pods()
+              .forEach(
+                  (lease, pods) ->
+                      leases
+                          .pass(lease, pods.keySet(), p)
+                          .ifPresent(
+                              node -> end(snapshot, memory, p.planned(), node, pods.get(node))));
+      case Step.HandOver h -> {}
+      case Step.Wait w -> prune(snapshot, wanted);
+      case Step.Stop s -> prune(snapshot, wanted);
+      case Step.Done d -> prune(snapshot, wanted);
+    }
+  }
+
+  /**
+   * Deletes configurations that nothing names. A configuration that is gone already causes no
+   * error.
+   */
+  private void prune(Snapshot snapshot, Map<Component, Workload> wanted) {
+    for (String name : OldConfigs.of(snapshot, wanted.values())) {
+      LOG.atInfo()
+          .addKeyValue("name", snapshot.name())
+          .log("configuration {} deleted, no pod and no template names it", name);
+      client.configMaps().inNamespace(namespace).withName(name).delete();
+    }
+  }
+
+  private void writeVrrp(
+      Snapshot snapshot, ChildSettings settings, Allocation allocation, Map<String, String> texts) {
+    Map<String, String> files = new TreeMap<>(snapshot.writtenVrrp());
+    files.putAll(texts);
+    texts.forEach(
+        (node, text) ->
+            log(snapshot, node, "keepalived configuration %s written", ConfigHash.of(text)));
+    if (replaced(snapshot, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
+      texts.keySet().forEach(node -> nudge(snapshot, node));
+    }
+  }
+
+  /**
+   * Applies the ConfigMap with the texts of all nodes, but only if nobody changed it since it was
+   * read. Otherwise a leader that was frozen for a while would remove a node that the next leader
+   * added. Empty if somebody changed it.
+   */
+  private Optional<ConfigMap> replaced(Snapshot snapshot, ConfigMap vip) {
+    int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
+    vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
+    ConfigMap read = snapshot.configMaps().get(vip.getMetadata().getName());
+    if (read != null) {
+      vip.getMetadata().setResourceVersion(read.getMetadata().getResourceVersion());
+    }
+    try {
+      return Optional.of(apply(vip));
+    } catch (KubernetesClientException e) {
+      if (!ServerSideApply.isConflict(e)) {
+        throw e;
+      }
+      LOG.atInfo()
+          .addKeyValue("name", snapshot.name())
+          .log("keepalived's configurations changed since they were read; the next look decides");
+      return Optional.empty();
+    }
+  }
+
+  private void applyComponent(
+      Snapshot snapshot,
+      Memory memory,
+      ChildSettings settings,
+      Allocation allocation,
+      Map<Component, Workload> wanted,
+      Component component) {
+    if (component.equals(Component.VIP)) {
+      if (replaced(snapshot, ConfigMaps.vip(settings, snapshot.writtenVrrp(), text(allocation)))
+          .isEmpty()) {
+        return;
+      }
+    }
+    if (component.further() && !snapshot.runsFurther()) {
+      // It may still have the name of a node from the time before another provider.
+      leases.delete(snapshot.name());
+    }
+    Workload objects = wanted.get(component);
+    if (objects == null) {
+      throw new IllegalStateException("nothing planned for " + component);
+    }
+    LOG.atInfo()
+        .addKeyValue("name", snapshot.name())
+        .addKeyValue("step", component.text())
+        .log("template applied");
+    objects.configs().forEach(this::apply);
+    Drift.applied(apply(objects.daemonSet()), memory);
+  }
+
+  /** Deletes the DaemonSet of this component, if it exists, and with it its pods. */
+  void delete(Snapshot snapshot, Component component) {
+    DaemonSet set = snapshot.daemonSets().get(component);
+    if (set != null) {
+      LOG.atInfo().addKeyValue("name", snapshot.name()).log("{} deleted", component.text());
+      client
+          .apps()
+          .daemonSets()
+          .inNamespace(namespace)
+          .withName(set.getMetadata().getName())
+          .delete();
+    }
+  }
+
+  /** For an endpoint that is gone. */
+  void deleteLeases(String endpoint) {
+    leases.delete(endpoint);
+  }
+
+  <T extends HasMetadata> T apply(T object) {
+    return ServerSideApply.apply(client, object);
+  }
+
+  /**
+   * Changes an annotation of the pod, so that the kubelet updates the pod's volumes at once instead
+   * of after a minute. The value is the time, because the same value again would be no change.
+   */
+  public void nudge(Snapshot snapshot, String node) {
+    Optional<Pod> pod =
+        snapshot.pods().stream()
+            .filter(p -> Component.of(p).filter(Component.VIP::equals).isPresent())
+            .filter(p -> node.equals(p.getSpec().getNodeName()))
+            .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
+            .findFirst();
+    pod.ifPresent(
+        p ->
+            client
+                .pods()
+                .inNamespace(namespace)
+                .withName(p.getMetadata().getName())
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+                        .formatted(Labels.NUDGE, clock.instant())));
+  }
+
+  String text(Allocation allocation) {
+    try {
+      return json.writeValueAsString(allocation);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("an allocation is plain data", e);
+    }
+  }
+
+  private static void log(Snapshot snapshot, String node, String text, String detail) {
+    LOG.atInfo()
+        .addKeyValue("name", snapshot.name())
+        .addKeyValue("node", node)
+        .log(text.formatted(detail));
+  }
+}

@@ -1,0 +1,244 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.FormerOwners;
+import dev.mainstay.operator.endpoint.facts.Holders;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.ServedSpec;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.PeerTransitions;
+import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.Numbers;
+import dev.mainstay.operator.endpoint.report.ClusterUse;
+import dev.mainstay.operator.endpoint.report.ColdStart;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.Layout;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects one snapshot from the caches and the probes. It asks the API server where a cache may be
+ * stale.
+ */
+public final class Gatherer {
+  private final Departures departures;
+  private final PodRefusals refusals;
+  private final Sources sources;
+  private final ClusterSources cluster;
+  private final Probes probes;
+  private final Allocations allocations;
+  private final Clock clock;
+
+  /** Sources that read single objects or files, because no cache contains them. */
+  public record ClusterSources(
+      ClusterFacts facts,
+      FormerKubeVip kubeVip,
+      NamedServers servers,
+      Leases leases,
+      Supplier<Layout> layout) {}
+
+  /** Probes of this replica and of the others. They observe nodes and network. */
+  public record Probes(
+      EndpointObserver observer, PeerTransitions peers, Surroundings surroundings) {}
+
+  public Gatherer(
+      Departures departures,
+      PodRefusals refusals,
+      Sources sources,
+      ClusterSources cluster,
+      Probes probes,
+      Allocations allocations,
+      Clock clock) {
+    this.departures = departures;
+    this.refusals = refusals;
+    this.sources = sources;
+    this.cluster = cluster;
+    this.probes = probes;
+    this.allocations = allocations;
+    this.clock = clock;
+  }
+
+  public Snapshot gather(ControlPlaneEndpoint endpoint, Memory memory) {
+    probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
+    String name = endpoint.getMetadata().getName();
+    return gather(endpoint, memory, question -> probes.surroundings().look(name, question));
+  }
+
+  /** The same for the spec that is served. Two questions would displace each other for ever. */
+  public Snapshot asServed(Snapshot wanted, Memory memory) {
+    return gather(ServedSpec.of(wanted), memory, question -> wanted.surroundings());
+  }
+
+  private Snapshot gather(
+      ControlPlaneEndpoint endpoint,
+      Memory memory,
+      Function<Surroundings.Question, Surroundings.Findings> surroundings) {
+    String name = endpoint.getMetadata().getName();
+    Map<String, String> labels = endpoint.getSpec().nodeLabels();
+    List<String> addresses = endpoint.getSpec().addresses();
+    List<Node> all = sources.nodes.all();
+    Map<String, Node> nodes = new TreeMap<>();
+    all.stream().filter(n -> n.matches(labels)).forEach(n -> nodes.put(n.name(), n));
+    Map<Component, DaemonSet> daemonSets = new TreeMap<>();
+    sources
+        .daemonSets
+        .list(d -> labelled(d, name))
+        .forEach(d -> Component.of(d).ifPresent(c -> daemonSets.put(c, d)));
+    List<Pod> pods = sources.pods.list(p -> labelled(p, name)).toList();
+    Map<String, ConfigMap> configMaps = new TreeMap<>();
+    sources
+        .configMaps
+        .list(c -> labelled(c, name))
+        .forEach(c -> configMaps.put(c.getMetadata().getName(), c));
+    Map<String, String> written = writtenVrrp(configMaps.get(Names.vip(name)));
+    Instant now = clock.instant();
+    EndpointView view = probes.observer().view(name);
+    Set<String> served = served(addresses, written.values(), daemonSets.values(), view);
+    ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
+    List<NamedServer> servers = cluster.servers().now();
+    Numbers numbers =
+        allocations.numbers(
+            endpoint,
+            sources.configMaps.list(c -> true).toList(),
+            sources.endpoints.list(e -> true).map(e -> e.getMetadata().getName()).collect(toSet()));
+    Surroundings.Findings found =
+        surroundings.apply(
+            new Surroundings.Question(
+                apiServers(nodes),
+                facts.apiPort(),
+                names(view, servers),
+                addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
+                endpoint.getSpec().port(),
+                numbers.portsToTry()));
+    DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
+    Allocation previous =
+        RunningConfigs.inUse(
+            numbers.allocation(found.listening()), planes, endpoint, !pods.isEmpty());
+    return new Snapshot(
+        endpoint,
+        now,
+        nodes,
+        new Snapshot.Cluster(
+            all,
+            facts.apiPort(),
+            facts.serviceRanges(),
+            Precedence.older(endpoint, sources),
+            servers,
+            cluster.layout().get()),
+        daemonSets,
+        pods,
+        refusals.of(daemonSets, pods, nodes),
+        configMaps,
+        written,
+        served,
+        planes,
+        previous,
+        numbers.mayBeGiven(addresses, found.listening()),
+        numbers.foreignRouterIds(),
+        numbers.leftovers(),
+        departures.of(name, previous, nodes, labels, memory.leaving),
+        view,
+        Holders.of(
+            endpoint.getSpec().routed() ? List.of() : addresses,
+            nodes.keySet(),
+            view,
+            now,
+            probes.observer().self(),
+            probes.peers().holders(name, now),
+            endpoint.getSpec().routed() ? Map.of() : cluster.leases().holders(name, daemonSets)),
+        Stream.concat(view.transitions().stream(), probes.peers().of(name).stream()).toList(),
+        FormerOwners.of(
+            addresses,
+            nodes,
+            view,
+            cluster.kubeVip()::holder,
+            written.values().stream().anyMatch(NodeTexts::awaitsStranger),
+            numbers.others().isEmpty()),
+        found);
+  }
+
+  /**
+   * Virtual IPs that the endpoint serves already: a written configuration, a DaemonSet or a node's
+   * report names them. So a recreated endpoint keeps using the running data plane, even if its
+   * ConfigMap was deleted. An answer from a node with a known name proves nothing: another cluster
+   * on the subnet may use the same node names.
+   */
+  static Set<String> served(
+      Collection<String> addresses,
+      Collection<String> written,
+      Collection<DaemonSet> daemonSets,
+      EndpointView view) {
+    Stream<String> reported =
+        view.nodes().values().stream()
+            .flatMap(sight -> Stream.ofNullable(sight.report()))
+            .flatMap(report -> report.vrrp().stream())
+            .map(NodeReport.Vrrp::address);
+    Stream<String> annotated =
+        daemonSets.stream()
+            .flatMap(set -> Stream.ofNullable(Labels.annotation(set, Labels.ADDRESSES)))
+            .flatMap(named -> Stream.of(named.split(",", -1)));
+    Set<String> known = Stream.concat(reported, annotated).collect(toSet());
+    return addresses.stream()
+        .filter(
+            address ->
+                known.contains(address)
+                    || written.stream().anyMatch(text -> NodeHead.names(text, address)))
+        .collect(toSet());
+  }
+
+  private static Map<String, String> apiServers(Map<String, Node> nodes) {
+    Map<String, String> addresses = new TreeMap<>();
+    nodes.forEach((name, node) -> node.internalIp().ifPresent(a -> addresses.put(name, a)));
+    return addresses;
+  }
+
+  /** DNS names of the servers that the kubelets and the cluster's ConfigMaps use. */
+  private static Set<String> names(EndpointView view, List<NamedServer> servers) {
+    Set<String> names = new TreeSet<>(ColdStart.names(view.kubeletServers().values()));
+    names.addAll(ClusterUse.names(servers));
+    return names;
+  }
+
+  static Map<String, String> writtenVrrp(@Nullable ConfigMap config) {
+    Map<String, String> byNode = new HashMap<>();
+    if (config != null && config.getData() != null) {
+      config
+          .getData()
+          .forEach((key, text) -> ConfigMaps.vipNode(key).ifPresent(n -> byNode.put(n, text)));
+    }
+    return byNode;
+  }
+
+  static boolean labelled(HasMetadata child, String endpoint) {
+    return endpoint.equals(child.getMetadata().getLabels().get(Labels.ENDPOINT));
+  }
+}

@@ -1,0 +1,294 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.DeletionPolicy;
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Memory.Span;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.report.ClusterUse;
+import dev.mainstay.operator.endpoint.rollout.Removal;
+import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.EndpointReason;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the data plane of an endpoint whose deletionPolicy is Delete. A finalizer keeps the
+ * resource until that is done.
+ */
+public final class Remover {
+  static final String FINALIZER = "mainstay.dev/removal";
+  private static final Logger LOG = LoggerFactory.getLogger(Remover.class);
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final EventRecorder events;
+  private final Applier applier;
+
+  /** {@code namespace}: of the operands. */
+  public Remover(KubernetesClient client, String namespace, EventRecorder events, Applier applier) {
+    this.client = client;
+    this.namespace = namespace;
+    this.events = events;
+    this.applier = applier;
+  }
+
+  /** Whether the resource has the finalizer exactly if its policy is Delete. */
+  public static boolean hasRightFinalizer(ControlPlaneEndpoint endpoint) {
+    boolean wanted = endpoint.getSpec().deletionPolicy() == DeletionPolicy.Delete;
+    return wanted == endpoint.hasFinalizer(FINALIZER);
+  }
+
+  /** Whether the data plane goes with this resource, which is being deleted. */
+  public static boolean removes(ControlPlaneEndpoint endpoint) {
+    return endpoint.hasFinalizer(FINALIZER) && hasRightFinalizer(endpoint);
+  }
+
+  /** Adds the finalizer if the policy is Delete, and removes it if it is not. */
+  public void keepFinalizer(ControlPlaneEndpoint endpoint) {
+    if (!hasRightFinalizer(endpoint)) {
+      List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
+      if (!finalizers.remove(FINALIZER)) {
+        finalizers.add(FINALIZER);
+      }
+      try {
+        patch(endpoint, finalizers);
+      } catch (KubernetesClientException e) {
+        if (!ServerSideApply.isConflict(e)) {
+          throw e;
+        }
+        // The cached object is stale. The next reconcile follows soon, and tries again.
+      }
+    }
+  }
+
+  /**
+   * Does the next step for a resource that is being deleted.
+   *
+   * @return what is being waited for; empty when nothing is left to do
+   */
+  public Optional<String> step(Snapshot seen, Memory memory, ChildSettings settings) {
+    ControlPlaneEndpoint endpoint = seen.endpoint();
+    if (!endpoint.hasFinalizer(FINALIZER)) {
+      return Optional.empty();
+    }
+    if (endpoint.getSpec().deletionPolicy() == DeletionPolicy.Orphan) {
+      keepFinalizer(
+          endpoint); // the policy was changed during the removal, so the remaining objects stay
+      return Optional.empty();
+    }
+    if (endpoint.getSpec().paused()) {
+      return Optional.of(
+          "spec.paused is true, so nothing is taken away. Set it to false to go on, or"
+              + " spec.deletionPolicy to Orphan to leave everything as it is.");
+    }
+    // The time limit starts when this process first sees the deletion.
+    Duration age = memory.spans.time(Span.REMOVAL, true);
+    // Until then all addresses would stay on their node.
+    if (age.compareTo(Removal.HEARING_LIMIT) < 0
+        && !ClusterUse.isResolved(seen.cluster().servers(), seen.surroundings().resolved())) {
+      return Optional.of(
+          "Removing: the server that ConfigMap %s names is being resolved."
+              .formatted(NamedServer.KUBEADM));
+    }
+    // Only keepalived's agent can leave an address where it is.
+    if (!kept(seen).isEmpty() && kubeVipMoves(seen)) {
+      return Optional.of(
+          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and kube-vip would take it"
+                  + " away from the cluster. Set spec.deletionPolicy to Orphan, or let the cluster"
+                  + " use another server first.")
+              .formatted(NamedServer.KUBEADM, String.join(", ", kept(seen))));
+    }
+    Removal.State state = state(seen, age);
+    Removal.Action action = Removal.next(state);
+    return switch (action) {
+      case Removal.Action.StopVrrp s -> {
+        state.holders().stream()
+            .filter(s.nodes()::contains)
+            .forEach(node -> memory.lastHolder = node);
+        memory.kept = kept(seen);
+        stopVrrp(seen, settings, s.nodes(), s.mayKeep() ? kept(seen) : Set.of());
+        yield Optional.of(
+            "Removing: keepalived of %s is told to stop.".formatted(String.join(", ", s.nodes())));
+      }
+      case Removal.Action.DeleteDaemonSets d -> {
+        d.components().forEach(c -> applier.delete(seen, c));
+        yield Optional.of("Removing: the pods are told to end.");
+      }
+      case Removal.Action.DeleteConfigMaps d -> {
+        d.names()
+            .forEach(name -> client.configMaps().inNamespace(namespace).withName(name).delete());
+        yield Optional.of("Removing: the configuration is deleted.");
+      }
+      case Removal.Action.Wait w -> Optional.of(w.message());
+      case Removal.Action.Release r -> {
+        release(seen, memory, r.unconfirmed());
+        yield Optional.empty();
+      }
+    };
+  }
+
+  /** Also before it runs, while an agent keeps the address for it. */
+  private static boolean kubeVipMoves(Snapshot seen) {
+    return seen.runsFurther() || NodeHead.keepsAny(seen.writtenVrrp());
+  }
+
+  private void stopVrrp(
+      Snapshot seen, ChildSettings settings, Set<String> nodes, Set<String> kept) {
+    Map<String, String> left = new TreeMap<>(seen.writtenVrrp());
+    left.keySet().removeAll(nodes);
+    log(seen, "keepalived is told to stop on " + String.join(", ", nodes));
+    applier.apply(ConfigMaps.vipOnRemoval(settings, left, applier.text(seen.allocation()), kept));
+    nodes.forEach(node -> applier.nudge(seen, node));
+  }
+
+  /** Virtual IPs that stay on their node, because the cluster would lose its API without them. */
+  private static Set<String> kept(Snapshot seen) {
+    // An edit that was held back has removed an address from the spec only.
+    Set<String> addresses = new TreeSet<>(seen.addresses());
+    addresses.addAll(seen.planes().own().addresses());
+    return ClusterUse.named(addresses, seen.cluster().servers(), seen.surroundings().resolved());
+  }
+
+  private void release(Snapshot seen, Memory memory, Set<String> unconfirmed) {
+    applier.deleteLeases(seen.name());
+    ControlPlaneEndpoint endpoint = seen.endpoint();
+    Set<String> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;
+    if (!kept.isEmpty()) {
+      events.normal(
+          endpoint,
+          EndpointReason.ADDRESS_KEPT,
+          ("data plane removed. Virtual IP %s stays on node %s as an ordinary address, because"
+                  + " ConfigMap %s names it; that node's API server answers there. A reboot of the"
+                  + " node removes it.")
+              .formatted(
+                  String.join(", ", kept),
+                  Objects.requireNonNullElse(memory.lastHolder, "that had it last"),
+                  NamedServer.KUBEADM));
+    } else if (unconfirmed.isEmpty()) {
+      events.normal(
+          endpoint,
+          EndpointReason.REMOVED,
+          "data plane removed; no node has an address of it any more.");
+    } else {
+      events.warning(
+          endpoint,
+          EndpointReason.LEFT_BEHIND,
+          ("data plane removed, but nobody saw %s give the address back. When such a node is"
+                  + " back, look with: ip -o addr show | grep ':ms%d'; what is found there goes"
+                  + " with ip addr del.")
+              .formatted(String.join(", ", unconfirmed), seen.allocation().slot()));
+    }
+    List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
+    finalizers.remove(FINALIZER);
+    patch(endpoint, finalizers);
+  }
+
+  /**
+   * Fails if the resource has changed, so that another controller's finalizer does not get lost.
+   */
+  private void patch(ControlPlaneEndpoint endpoint, List<String> finalizers) {
+    Map<String, Object> metadata = new TreeMap<>();
+    metadata.put("finalizers", finalizers);
+    metadata.put("resourceVersion", endpoint.getMetadata().getResourceVersion());
+    log(endpoint.getMetadata().getName(), "finalizers are now " + finalizers);
+    client
+        .resources(ControlPlaneEndpoint.class)
+        .withName(endpoint.getMetadata().getName())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            Serialization.asJson(Map.of("metadata", metadata)));
+  }
+
+  private Removal.State state(Snapshot seen, Duration age) {
+    Set<String> running = new TreeSet<>();
+    Set<String> holders = new TreeSet<>();
+    seen.view()
+        .nodes()
+        .forEach(
+            (node, sight) -> {
+              List<NodeReport.Vrrp> vrrp =
+                  sight.fresh(seen.now()).map(NodeReport::vrrp).orElse(List.of());
+              if (!vrrp.isEmpty()) {
+                running.add(node);
+              }
+              if (vrrp.stream().anyMatch(NodeReport.Vrrp::present)) {
+                holders.add(node);
+              }
+            });
+    Map<Component, Set<String>> pods = new TreeMap<>();
+    Set<String> unready = new TreeSet<>();
+    for (Pod pod : seen.pods()) {
+      String node = pod.getSpec().getNodeName();
+      Optional<Component> component = Component.of(pod);
+      if (node == null || component.isEmpty()) {
+        continue;
+      }
+      if (Optional.ofNullable(seen.nodes().get(node)).filter(Node::ready).isPresent()) {
+        pods.computeIfAbsent(component.get(), c -> new TreeSet<>()).add(node);
+      } else if (!component.get().balances()) {
+        unready.add(node);
+      }
+    }
+    return new Removal.State(
+        seen.writtenVrrp().keySet(),
+        holders,
+        running,
+        seen.daemonSets().keySet(),
+        pods,
+        unready,
+        configMaps(seen.name()),
+        age);
+  }
+
+  /**
+   * Names of the endpoint's ConfigMaps. They are read from the API server, because a stale cache
+   * could miss some.
+   */
+  private Set<String> configMaps(String endpoint) {
+    return client
+        .configMaps()
+        .inNamespace(namespace)
+        .withLabel(Labels.ENDPOINT, endpoint)
+        .list()
+        .getItems()
+        .stream()
+        .map(ConfigMap::getMetadata)
+        .map(m -> m.getName())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static void log(Snapshot seen, String text) {
+    log(seen.name(), text);
+  }
+
+  private static void log(String name, String text) {
+    LOG.atInfo().addKeyValue("name", name).log(text);
+  }
+}

@@ -1,0 +1,104 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The ConfigMaps of one endpoint. */
+public final class ConfigMaps {
+  private static final String HAPROXY_KEY = "haproxy.cfg";
+  private static final String VIP_SUFFIX = ".conf";
+
+  private ConfigMaps() {}
+
+  /**
+   * Configuration of the load balancers. It never changes. A new text gets a new name, and the old
+   * ConfigMap is kept while a pod or a template names it.
+   */
+  public static ConfigMap loadBalancer(ChildSettings settings, String haproxyCfg) {
+    String hash = ConfigHash.of(haproxyCfg);
+    return new ConfigMapBuilder()
+        .withMetadata(
+            metadata(settings, Names.loadBalancerConfig(settings.endpoint(), hash), "lb")
+                .addToAnnotations(Labels.CONFIG_HASH, hash)
+                .build())
+        .withData(Map.of(HAPROXY_KEY, haproxyCfg))
+        .withImmutable(true)
+        .build();
+  }
+
+  /**
+   * Configurations of keepalived on all nodes. This ConfigMap is changed in place.
+   *
+   * @param textByNode one configuration per node; empty while no agent has reported yet
+   * @param allocation JSON that only the operator reads
+   */
+  public static ConfigMap vip(
+      ChildSettings settings, Map<String, String> textByNode, String allocation) {
+    Map<String, String> data = new TreeMap<>();
+    textByNode.forEach((node, text) -> data.put(vipKey(node), text));
+    var builder =
+        new ConfigMapBuilder()
+            .withMetadata(
+                metadata(settings, Names.vip(settings.endpoint()), "vip")
+                    .addToAnnotations(Labels.ALLOCATION, allocation)
+                    .build());
+    return data.isEmpty() ? builder.build() : builder.withData(data).build();
+  }
+
+  /**
+   * This ConfigMap while the endpoint is being removed. keepalived has to stop on each node that
+   * has no text any more, also on the last one. Without the key {@code removed} the agents would
+   * treat a ConfigMap without texts as lost data, and keep keepalived running.
+   *
+   * @param kept virtual IPs that stay on their holder as ordinary addresses
+   */
+  public static ConfigMap vipOnRemoval(
+      ChildSettings settings,
+      Map<String, String> textByNode,
+      String allocation,
+      Collection<String> kept) {
+    return new ConfigMapBuilder(vip(settings, textByNode, allocation))
+        .addToData(
+            "removed",
+            Stream.concat(Stream.of("true"), kept.stream().sorted().map(a -> "keep " + a + "/32"))
+                .collect(Collectors.joining("\n")))
+        .build();
+  }
+
+  /** Settings of kube-vip that differ between the nodes. This ConfigMap is changed in place. */
+  public static ConfigMap bgp(ChildSettings settings, Map<String, String> files) {
+    return new ConfigMapBuilder()
+        .withMetadata(metadata(settings, Names.vip(settings.endpoint()) + "-bgp", "bgp").build())
+        .withData(new TreeMap<>(files))
+        .build();
+  }
+
+  /** Key of one node's text in the ConfigMap of {@link #vip}. */
+  public static String vipKey(String node) {
+    return node + VIP_SUFFIX;
+  }
+
+  /** The node that a key of that ConfigMap belongs to; empty for a key that is not ours. */
+  public static Optional<String> vipNode(String key) {
+    return key.endsWith(VIP_SUFFIX) && key.length() > VIP_SUFFIX.length()
+        ? Optional.of(key.substring(0, key.length() - VIP_SUFFIX.length()))
+        : Optional.empty();
+  }
+
+  private static ObjectMetaBuilder metadata(ChildSettings settings, String name, String component) {
+    return new ObjectMetaBuilder()
+        .withName(name)
+        .withNamespace(settings.namespace())
+        .withLabels(new TreeMap<>(Labels.operand(settings.endpoint(), component)));
+  }
+}

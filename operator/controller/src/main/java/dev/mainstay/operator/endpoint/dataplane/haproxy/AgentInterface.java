@@ -1,0 +1,87 @@
+package dev.mainstay.operator.endpoint.dataplane.haproxy;
+
+import static dev.mainstay.operator.protocol.config.ConfigWord.address;
+import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
+import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
+import static dev.mainstay.operator.protocol.config.ConfigWord.millis;
+import static dev.mainstay.operator.protocol.config.ConfigWord.name;
+import static dev.mainstay.operator.protocol.config.ConfigWord.path;
+import static dev.mainstay.operator.protocol.config.ConfigWord.port;
+import static dev.mainstay.operator.protocol.config.ConfigWord.word;
+
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.protocol.config.ConfigWord;
+import dev.mainstay.operator.protocol.config.ConfigWriter;
+import java.net.InetAddress;
+
+/**
+ * The pages on the health port through which the node agent ends the connections to an API server.
+ */
+record AgentInterface(ConfigWriter file, EndpointPlan plan) {
+  /** The last rules of the health port. */
+  void routes() {
+    ConfigWord[] servers =
+        plan.backends().stream().map(AgentInterface::server).toArray(ConfigWord[]::new);
+    file.line(
+        word("http-request return status 200 content-type text/plain string"),
+        joined(word("\""), joined(servers), word("\"")),
+        word("if { path /servers }"));
+    // Every user of the node can connect, but only root has a port below 1024. HAProxy's runtime
+    // socket would need a folder that both pods share, and could also change a server's address.
+    file.line(word("acl is_agent src_port lt 1024"));
+    file.line(word("acl is_local src 127.0.0.1"));
+    file.line(word("acl is_admin path /admin"));
+    file.line(word("acl is_check path_beg /check/"));
+    file.line(word("http-request return status 404 unless is_check || is_admin is_agent is_local"));
+    file.line(word("use_backend check if is_check"));
+    file.line(word("default_backend admin"));
+  }
+
+  private static ConfigWord server(Backend backend) {
+    return joined(
+        name(backend.name()),
+        word(" "),
+        address(InetAddress.ofLiteral(backend.address())),
+        word(" "),
+        port(backend.port()),
+        word("\\n"));
+  }
+
+  void backends() {
+    file.section(
+        () -> {
+          file.line(word("mode http"));
+          file.line(word("stats uri /admin"));
+          file.line(word("stats admin if TRUE"));
+        },
+        word("backend admin"));
+    // The agent has no TLS client. /check/NAME makes one health check, and returns the answer.
+    file.section(
+        () -> {
+          file.line(word("mode http"));
+          file.line(word("retries 0"));
+          file.line(word("timeout server"), millis(plan.spec().healthCheck().timeoutMillis()));
+          file.line(word("http-reuse never"));
+          file.line(word("http-request set-log-level silent"));
+          file.line(word("http-request set-var(txn.server) path,field(3,/)"));
+          file.line(word("http-request set-method GET"));
+          file.line(word("http-request set-uri"), path(plan.spec().healthCheck().path()));
+          file.line(word("http-request set-header Host kubernetes.default.svc"));
+          file.line(
+              word("http-request set-header Authorization"),
+              HealthChecks.AUTHORIZATION,
+              word("if"),
+              HealthChecks.SENDS_TOKEN);
+          file.line(word("use-server %[var(txn.server)] if TRUE"));
+          file.line(word("default-server weight 0 ssl"), HealthChecks.VERIFIED);
+          for (Backend backend : plan.backends()) {
+            file.line(
+                word("server"),
+                name(backend.name()),
+                addressAndPort(InetAddress.ofLiteral(backend.address()), backend.port()));
+          }
+        },
+        word("backend check"));
+  }
+}

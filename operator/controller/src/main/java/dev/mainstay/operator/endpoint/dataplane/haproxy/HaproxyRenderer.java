@@ -1,0 +1,282 @@
+package dev.mainstay.operator.endpoint.dataplane.haproxy;
+
+import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
+import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
+import static dev.mainstay.operator.protocol.config.ConfigWord.millis;
+import static dev.mainstay.operator.protocol.config.ConfigWord.name;
+import static dev.mainstay.operator.protocol.config.ConfigWord.port;
+import static dev.mainstay.operator.protocol.config.ConfigWord.seconds;
+import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
+import static dev.mainstay.operator.protocol.config.ConfigWord.word;
+
+import dev.mainstay.api.v1alpha1.LoadBalancer;
+import dev.mainstay.operator.endpoint.dataplane.ClientPort;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.protocol.config.ConfigWord;
+import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.http.PortLimits;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Writes haproxy.cfg of the load balancers for HAProxy 3.0, the same text for both load balancers
+ * of every node. The differences come from environment variables: {@code NODE_NAME}, {@code
+ * MAINSTAY_TWIN}, {@code MAINSTAY_HEALTH_PORT}, {@code MAINSTAY_CONFIG_HASH}.
+ */
+public final class HaproxyRenderer {
+  /** Says on the answer port whether the node may announce the virtual IPs by BGP. */
+  public static final String ANNOUNCE = "/announce";
+
+  /**
+   * Connections that are reserved for the answer port and for health checks. If clients could use
+   * all connections, keepalived's check would get no answer, and the address would move to the next
+   * node together with all clients.
+   */
+  private static final int RESERVED_CONNECTIONS = 100 + PortLimits.CONNECTIONS;
+
+  /**
+   * Abstract socket that reaches exactly this process. Both load balancers share the network
+   * namespace of the node, so the socket's name contains the health port, which is different for
+   * each of them.
+   */
+  private static final ConfigWord OWN_SOCKET = word("\"abns@mainstay-lb-${MAINSTAY_HEALTH_PORT}\"");
+
+  /**
+   * Otherwise each new connection wakes all threads, and a connection without a request wakes one
+   * as well. The operator's replicas open many of those.
+   */
+  private static final ConfigWord FEW_WAKE_UPS = word("thread 1 defer-accept");
+
+  private final ConfigWriter file = new ConfigWriter();
+  private final EndpointPlan plan;
+  private final PortSlot slot;
+  private final AgentInterface agent;
+  private final HealthChecks checks;
+  private final LoadBalancer balancing;
+
+  private HaproxyRenderer(EndpointPlan plan) {
+    this.plan = plan;
+    this.agent = new AgentInterface(file, plan);
+    this.slot = new PortSlot(plan.slot());
+    this.checks = new HealthChecks(file, plan.spec().healthCheck());
+    this.balancing = plan.spec().loadBalancer();
+  }
+
+  /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
+  public static String render(EndpointPlan plan) {
+    // Without servers HAProxy would start and look healthy, but serve nobody.
+    if (plan.backends().isEmpty()) {
+      throw new IllegalArgumentException("no API server for endpoint " + plan.endpoint());
+    }
+    var renderer = new HaproxyRenderer(plan);
+    renderer.global();
+    renderer.defaults();
+    renderer.api();
+    renderer.backends();
+    renderer.checks.itself(OWN_SOCKET);
+    renderer.answer();
+    renderer.health();
+    renderer.agent.backends();
+    return renderer.file.text();
+  }
+
+  private void global() {
+    file.line(word("# mainstay"), joined(word("endpoint="), name(plan.endpoint())));
+    // lb-entrypoint.sh reads this line and lowers both limits to the number of files that the
+    // container may open.
+    file.line(
+        word("# mainstay"),
+        joined(word("connections="), whole(balancing.maxConnections())),
+        joined(word("reserve="), whole(RESERVED_CONNECTIONS)));
+    file.section(
+        () -> {
+          file.line(word("log stdout format raw local0 notice"));
+          file.line(word("maxconn"), whole(balancing.maxConnections() + RESERVED_CONNECTIONS));
+          // Passing TLS through needs little CPU. By default each of the two load balancers would
+          // start one thread for every core of the host.
+          file.line(word("nbthread 2"));
+          file.line(word("hard-stop-after 50s"));
+          file.line(word("spread-checks 5"));
+          // The first checks begin within a second, because servers count as up until then.
+          file.line(word("max-spread-checks 1s"));
+          // Only health checks use TLS here, and their token has no rights. OpenSSL's first choice,
+          // a post-quantum key exchange, would only cost CPU time.
+          file.line(word("ssl-default-server-curves X25519:P-256:P-384"));
+          checks.global();
+        },
+        word("global"));
+  }
+
+  private void defaults() {
+    file.section(
+        () -> {
+          file.line(word("mode tcp"));
+          file.line(word("log global"));
+          file.line(word("option dontlog-normal"));
+          file.line(word("option dontlognull"));
+          // A new connection waits this long for a dead API server before the next one is tried.
+          // The timeout also limits the TLS handshake of the checks: with 200 ms, busy API servers
+          // were marked down, and one server got all the load.
+          file.line(word("timeout connect"), millis(balancing.timeouts().connectMillis()));
+          file.line(word("timeout queue 5s"));
+          file.line(word("timeout check"), millis(plan.spec().healthCheck().timeoutMillis()));
+          // These two apply until the connection to the server is established, then "tunnel" does.
+          file.line(word("timeout client 1m"));
+          file.line(word("timeout server 1m"));
+          file.line(word("timeout tunnel"), seconds(balancing.timeouts().idleSeconds()));
+          file.line(word("timeout client-fin"), seconds(balancing.timeouts().closeSeconds()));
+          file.line(word("timeout server-fin"), seconds(balancing.timeouts().closeSeconds()));
+          file.line(word("timeout http-request 2s"));
+        },
+        word("defaults"));
+  }
+
+  private void api() {
+    file.section(
+        () -> {
+          // IPv4 only: a kernel without IPv6 has no socket for both, and virtual IPs are IPv4.
+          file.line(
+              joined(
+                  word("bind *:"),
+                  port(ClientPort.of(plan).listeningPort(slot)),
+                  word(" tcp-ut 30s")));
+          // Both load balancers listen on the port above; this socket reaches this process only.
+          file.line(word("bind"), OWN_SOCKET);
+          file.line(
+              joined(
+                  word("maxconn \"${MAINSTAY_MAX_CONNECTIONS-"),
+                  whole(balancing.maxConnections()),
+                  word("}\"")));
+          file.line(word("option clitcpka"));
+          file.line(word("clitcpka-idle 30s"));
+          file.line(word("clitcpka-intvl 10s"));
+          file.line(word("clitcpka-cnt 3"));
+          // If no API server is ready, clients get the errors of the API servers themselves.
+          file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
+          file.line(word("default_backend apiservers"));
+        },
+        word("frontend api"));
+  }
+
+  private void backends() {
+    file.section(
+        () -> {
+          file.line(word("balance"), algorithm());
+          file.line(word("retries 3"));
+          file.line(word("option redispatch 1"));
+          file.line(word("option srvtcpka"));
+          file.line(word("srvtcpka-idle 5s"));
+          file.line(word("srvtcpka-intvl 1s"));
+          file.line(word("srvtcpka-cnt 3"));
+          checks.apiServers();
+          servers();
+        },
+        word("backend apiservers"));
+    file.section(
+        () -> {
+          file.line(word("balance roundrobin"));
+          file.line(word("retries 3"));
+          file.line(word("option redispatch 1"));
+          servers();
+        },
+        word("backend last-resort"));
+  }
+
+  private ConfigWord algorithm() {
+    return switch (balancing.algorithm()) {
+      case LeastConnections -> word("leastconn");
+      case RoundRobin -> word("roundrobin");
+    };
+  }
+
+  /**
+   * The kernel ends a connection when the server has been silent for five seconds although there is
+   * data for it. Otherwise a kubelet whose API server's node has died would hang for 45 seconds.
+   * HAProxy 3.0 accepts {@code tcp-ut} in {@code default-server}, and ignores it there.
+   */
+  private void servers() {
+    for (Backend backend : plan.backends()) {
+      file.line(
+          word("server"),
+          name(backend.name()),
+          addressAndPort(InetAddress.ofLiteral(backend.address()), backend.port()),
+          word("tcp-ut 5s"));
+    }
+  }
+
+  private void answer() {
+    file.section(
+        () -> {
+          file.line(joined(word("bind *:"), port(slot.answerPort())), FEW_WAKE_UPS);
+          file.line(word("mode http"));
+          PortLimits.limit(file);
+          if (plan.spec().routed()) {
+            // kube-vip asks this before it announces the addresses. It keeps every body in memory.
+            // Servers that only forbid the check's path still serve clients, through last-resort.
+            file.line(
+                word("http-request return status 503"),
+                word("if { path " + ANNOUNCE + " } { nbsrv(apiservers) eq 0 }"),
+                HealthChecks.NO_RECENT_403);
+            file.line(word("http-request return status 200 if { path " + ANNOUNCE + " }"));
+          }
+          file.line(
+              word("http-request return status 503 content-type text/plain"),
+              word("string \"no ready API server\\n\" if { nbsrv(apiservers) eq 0 }"));
+          file.line(
+              word("http-request return status 200 content-type text/plain"),
+              word("lf-string \"%[env(NODE_NAME)] %[nbsrv(apiservers)]\\n\" if { path /whoami }"));
+          file.line(word("http-request return status 404"));
+        },
+        word("frontend answer"));
+  }
+
+  private void health() {
+    file.section(
+        () -> {
+          file.line(word("bind \"127.0.0.1:${MAINSTAY_HEALTH_PORT}\""), FEW_WAKE_UPS);
+          file.line(word("mode http"));
+          file.line(
+              word("http-request return status 200 content-type text/plain"),
+              word("string \"ok\\n\" if { path /healthz }"));
+          file.line(
+              word("http-request return status 503 content-type text/plain"),
+              word("string \"no ready API server\\n\""),
+              word("if { path /backends } { nbsrv(apiservers) eq 0 }"));
+          file.line(
+              word("http-request return status 200 content-type text/plain"),
+              word("lf-string \"%[nbsrv(apiservers)]\\n\" if { path /backends }"));
+          file.line(
+              word("http-request set-var(txn.unauthorized) bool(1) if"), HealthChecks.RECENT_401);
+          file.line(
+              word("http-request return status 200 content-type application/json"),
+              word("lf-string"),
+              status(),
+              word("if { path /status }"));
+          file.line(word("http-request use-service prometheus-exporter if { path /metrics }"));
+          agent.routes();
+        },
+        word("frontend health"));
+  }
+
+  private ConfigWord status() {
+    List<ConfigWord> parts = new ArrayList<>();
+    parts.add(word("\"{\\\"twin\\\":\\\"%[env(MAINSTAY_TWIN)]\\\",\\\"backendsUp\\\":"));
+    parts.add(word("%[nbsrv(apiservers)],\\\"backends\\\":["));
+    for (Backend backend : plan.backends()) {
+      if (parts.size() > 2) {
+        parts.add(word(","));
+      }
+      parts.add(joined(word("{\\\"name\\\":\\\""), name(backend.name()), word("\\\",\\\"up\\\":")));
+      parts.add(
+          joined(
+              word("%[srv_is_up(apiservers/"), name(backend.name()), word("),iif(true,false)]}")));
+    }
+    parts.add(word("],\\\"passes\\\":%[srv_is_up(itself/api),iif(true,false)]"));
+    parts.add(word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"));
+    parts.add(word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]\\\"}\\n\""));
+    return joined(parts.toArray(ConfigWord[]::new));
+  }
+}

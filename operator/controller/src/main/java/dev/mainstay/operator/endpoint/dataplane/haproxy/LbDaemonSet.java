@@ -1,0 +1,215 @@
+package dev.mainstay.operator.endpoint.dataplane.haproxy;
+
+import static dev.mainstay.operator.endpoint.dataplane.Operand.configMap;
+import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
+import static dev.mainstay.operator.endpoint.dataplane.Operand.field;
+import static dev.mainstay.operator.endpoint.dataplane.Operand.only;
+import static dev.mainstay.operator.endpoint.dataplane.Operand.readOnly;
+
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.Operand;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The DaemonSets of the two load balancers. Both run on every node and listen on the same port, so
+ * that one serves while the other is replaced. They declare no ports, because the scheduler would
+ * not place two pods with the same port on a node.
+ */
+public final class LbDaemonSet {
+  /** One of the two load balancers of a node. */
+  public enum Twin {
+    A(Component.LB_A, "a"),
+    B(Component.LB_B, "b");
+
+    private final Component component;
+    private final String text;
+
+    Twin(Component component, String text) {
+      this.component = component;
+      this.text = text;
+    }
+
+    public Component component() {
+      return component;
+    }
+
+    private int healthPort(PortSlot slot) {
+      return this == A ? slot.healthPortA() : slot.healthPortB();
+    }
+  }
+
+  /** The chart makes this Secret, and Kubernetes puts a token without rights into it. */
+  public static final String TOKEN_SECRET = "mainstay-health-check";
+
+  private static final String TOKEN_VOLUME = "health-check";
+
+  // Two processes can share a port only if they run as the same user.
+  private static final long USER = 10099L;
+  // Longer than the 50 s of hard-stop-after and the 55 s of lb-stop.sh.
+  private static final long GRACE_SECONDS = 60L;
+
+  private LbDaemonSet() {}
+
+  /**
+   * The DaemonSet as it is applied.
+   *
+   * @param configMapName ConfigMap with the key {@code haproxy.cfg}
+   * @param hash of that text
+   */
+  public static DaemonSet of(ChildSettings settings, Twin twin, String configMapName, String hash) {
+    int healthPort = twin.healthPort(new PortSlot(settings.slot()));
+    List<EnvVar> env =
+        List.of(
+            field("NODE_NAME", "spec.nodeName"),
+            env("MAINSTAY_TWIN", twin.text),
+            env("MAINSTAY_HEALTH_PORT", Integer.toString(healthPort)),
+            env("MAINSTAY_CONFIG_HASH", hash));
+    List<VolumeMount> mounts =
+        List.of(readOnly("config", "/etc/mainstay/lb"), readOnly("ca", "/etc/mainstay/ca"));
+    PodSpecBuilder pod =
+        new PodSpecBuilder()
+            .withTerminationGracePeriodSeconds(GRACE_SECONDS)
+            .withInitContainers(check(settings, env, mounts))
+            .withContainers(haproxy(settings, env, mounts, healthPort))
+            .withVolumes(
+                configMap("config", configMapName), configMap("ca", "kube-root-ca.crt"), token());
+    return Operand.daemonSet(
+        settings,
+        Names.loadBalancer(settings.endpoint(), twin.text),
+        twin.component.text(),
+        Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, settings.caHash()),
+        pod);
+  }
+
+  /**
+   * Optional, because clients are also served without the token. A projected token would expire
+   * while the API is down. For a variable, the kubelet would need the API to restart the container.
+   */
+  private static Volume token() {
+    return new VolumeBuilder()
+        .withName(TOKEN_VOLUME)
+        .withNewSecret()
+        .withSecretName(TOKEN_SECRET)
+        .withOptional(true)
+        .withDefaultMode(Operand.READABLE)
+        .endSecret()
+        .build();
+  }
+
+  /**
+   * Checks the configuration. If HAProxy refuses it, the pod does not start, and the other load
+   * balancer goes on serving.
+   */
+  private static Container check(
+      ChildSettings settings, List<EnvVar> env, List<VolumeMount> mounts) {
+    return new ContainerBuilder()
+        .withName("check")
+        .withImage(settings.loadBalancerImage())
+        .withImagePullPolicy("IfNotPresent")
+        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
+        .withCommand("/usr/local/bin/lb-entrypoint.sh", "check")
+        .withEnv(env)
+        .withVolumeMounts(mounts)
+        .withSecurityContext(unprivileged())
+        .withResources(Operand.resources("10m", "32Mi", "256Mi"))
+        .build();
+  }
+
+  private static Container haproxy(
+      ChildSettings settings, List<EnvVar> env, List<VolumeMount> mounts, int healthPort) {
+    return new ContainerBuilder()
+        .withName("haproxy")
+        .withImage(settings.loadBalancerImage())
+        .withImagePullPolicy("IfNotPresent")
+        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
+        .withCommand("/usr/local/bin/lb-entrypoint.sh")
+        .withEnv(env)
+        .withVolumeMounts(mounts)
+        .addToVolumeMounts(readOnly(TOKEN_VOLUME, "/etc/mainstay/health-check"))
+        .withSecurityContext(unprivileged())
+        .withResources(Operand.resources("50m", "64Mi", memoryLimit(settings)))
+        // The kubelet asks for the readiness as soon as the process has started.
+        .withStartupProbe(
+            new ProbeBuilder(get("/healthz", healthPort))
+                .withPeriodSeconds(1)
+                .withFailureThreshold(30)
+                .build())
+        // Independent of the API servers, because restarting a load balancer repairs none of them.
+        .withLivenessProbe(
+            new ProbeBuilder(get("/healthz", healthPort))
+                .withPeriodSeconds(2)
+                // The stop hook waits until all connections have ended, but a frozen process ends
+                // none.
+                .withTerminationGracePeriodSeconds(2L)
+                .build())
+        .withReadinessProbe(
+            new ProbeBuilder(get("/backends", healthPort))
+                .withPeriodSeconds(5)
+                .withFailureThreshold(2)
+                .build())
+        .withNewLifecycle()
+        .withNewPreStop()
+        .withNewExec()
+        .withCommand("/usr/local/bin/lb-stop.sh")
+        .endExec()
+        .endPreStop()
+        .endLifecycle()
+        .build();
+  }
+
+  /**
+   * Each connection may fill one buffer of 16 KiB for each direction, and needs some memory for
+   * itself and its sockets.
+   */
+  private static String memoryLimit(ChildSettings settings) {
+    int mebibytes = Math.max(1024, 256 + Math.ceilDiv(settings.maxConnections() * 40, 1024));
+    // The API server turns 1024Mi into 1Gi. The operator would take that for a change by somebody
+    // else and apply the DaemonSet again and again.
+    return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
+  }
+
+  private static Probe get(String path, int port) {
+    return new ProbeBuilder()
+        .withNewHttpGet()
+        .withHost("127.0.0.1")
+        .withPath(path)
+        .withNewPort(port)
+        .withScheme("HTTP")
+        .endHttpGet()
+        .withTimeoutSeconds(1)
+        .withFailureThreshold(3)
+        .withSuccessThreshold(1)
+        .build();
+  }
+
+  private static SecurityContext unprivileged() {
+    return new SecurityContextBuilder()
+        .withRunAsUser(USER)
+        .withRunAsGroup(USER)
+        .withRunAsNonRoot(true)
+        .withReadOnlyRootFilesystem(true)
+        .withAllowPrivilegeEscalation(false)
+        .withCapabilities(only())
+        .withNewSeccompProfile()
+        .withType("RuntimeDefault")
+        .endSeccompProfile()
+        .build();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mainstay.operator.endpoint.gate;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.status.Verdict.Allow;
+import dev.mainstay.operator.status.Verdict.Reject;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Are the ports that the load balancers need free on all nodes? */
+public final class PortPolicy {
+  private PortPolicy() {}
+
+  /** Load balancers that run keep their port. Otherwise the older resource gets it. */
+  static Verdict isOurs(Snapshot seen) {
+    int port = seen.spec().port();
+    if (!needsPort(seen) || seen.planes().own().ports().contains(port)) {
+      return new Allow();
+    }
+    return Stream.concat(
+            seen.planes().others().entrySet().stream()
+                .filter(other -> other.getValue().ports().contains(port))
+                // A resource that wants its address, too, is told how to take it over.
+                .filter(
+                    other ->
+                        seen.addresses().stream().noneMatch(a -> leftBy(seen, a, other.getKey())))
+                .map(Map.Entry::getKey),
+            seen.cluster().older().stream()
+                .filter(other -> other.spec().port() == port)
+                .map(Snapshot.Other::name))
+        .findFirst()
+        .map(other -> taken(seen, other))
+        .orElse(new Allow());
+  }
+
+  private static boolean leftBy(Snapshot seen, String address, String deleted) {
+    return address != null && seen.leftovers().owner(address).filter(deleted::equals).isPresent();
+  }
+
+  private static Verdict taken(Snapshot seen, String other) {
+    return new Reject(
+        EndpointReason.PORT_TAKEN,
+        ("%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would share it"
+                + " silently. Choose another port, or %s")
+            .formatted(
+                EndpointPolicy.subject(seen),
+                seen.spec().port(),
+                other,
+                seen.leftovers().names().contains(other)
+                    ? "remove what that deleted resource left behind: "
+                        + seen.leftovers().removal(List.of(other))
+                    : "add the address to %s.".formatted(other)));
+  }
+
+  static Verdict isFree(Snapshot seen) {
+    Set<String> balanced =
+        seen.planes().own().hasOtherPortThan(seen.spec().port()) ? Set.of() : balancedNodes(seen);
+    for (NodeFacts node : seen.nodeFacts()) {
+      Optional<NodeFacts.AgentFacts> agent = node.agent();
+      if (agent.isPresent()
+          && needsPort(seen)
+          && !balanced.contains(node.name())
+          && agent.get().listening().contains(seen.spec().port())) {
+        return new Reject(
+            EndpointReason.PORT_IN_USE,
+            "%s: spec.port %d is in use by another program on node %s. Choose another port, for"
+                    .formatted(EndpointPolicy.subject(seen), seen.spec().port(), node.name())
+                + " example %d, or stop that program.".formatted(freePort(seen)));
+      }
+    }
+    return new Allow();
+  }
+
+  /** The first port from 8443 on that no node listens on. */
+  private static int freePort(Snapshot seen) {
+    Set<Integer> used =
+        seen.nodeFacts().stream()
+            .flatMap(node -> node.agent().stream())
+            .flatMap(agent -> agent.listening().stream())
+            .collect(Collectors.toSet());
+    return IntStream.range(8443, 9000)
+        .filter(port -> !used.contains(port))
+        .findFirst()
+        .orElse(7443);
+  }
+
+  /**
+   * Whether the load balancers' other ports are free on nodes where none of them runs yet. The
+   * endpoint keeps its ports, so the other program has to change its port.
+   */
+  public static Verdict slotIsFree(Snapshot seen) {
+    var slot = new PortSlot(seen.allocation().slot());
+    Set<String> balanced = balancedNodes(seen);
+    for (NodeFacts node : seen.nodeFacts()) {
+      for (int port : seen.clientPort().slotPorts(slot)) {
+        if (!balanced.contains(node.name())
+            && node.agent().isPresent()
+            && node.agent().get().listening().contains(port)) {
+          return new Reject(
+              EndpointReason.PORT_IN_USE,
+              "%s: port %d is in use by another program on node %s, but the load balancers need it. Stop"
+                      .formatted(EndpointPolicy.subject(seen), port, node.name())
+                  + " that program there, or let it use a port outside %d to %d."
+                      .formatted(PortSlot.LOWEST_PORT, PortSlot.HIGHEST_PORT));
+        }
+      }
+    }
+    return new Allow();
+  }
+
+  /**
+   * Whether the load balancers need the clients' port, which only one program on each node can use.
+   */
+  private static boolean needsPort(Snapshot seen) {
+    return seen.clientPort().redirectedPort().isEmpty();
+  }
+
+  /** Nodes on which a load balancer of this endpoint has its ports already. */
+  private static Set<String> balancedNodes(Snapshot seen) {
+    return seen.pods().stream()
+        .filter(pod -> Component.of(pod).filter(Component::balances).isPresent())
+        .map(pod -> pod.getSpec().getNodeName())
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
+  }
+}

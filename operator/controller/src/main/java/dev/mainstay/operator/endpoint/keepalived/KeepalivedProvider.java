@@ -1,0 +1,45 @@
+package dev.mainstay.operator.endpoint.keepalived;
+
+import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.facts.FormerOwners;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.rollout.Provider;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import java.util.Map;
+import java.util.Set;
+
+/** The provider {@code HAProxyKeepalived}: keepalived moves the virtual IPs by VRRP. */
+public final class KeepalivedProvider implements Provider {
+  @Override
+  public String name() {
+    return "keepalived";
+  }
+
+  @Override
+  public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
+    Map<String, String> running = seen.running();
+    boolean confirmed =
+        seen.writtenVrrp().entrySet().stream()
+            .filter(written -> seen.ready(written.getKey()))
+            .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
+    Map<String, String> texts =
+        NodeTexts.of(plan, seen.generation(), seen.writtenVrrp(), confirmed);
+    boolean changes = !Predecessor.of(seen).isEmpty() || NodeHead.keepsAny(seen.writtenVrrp());
+    if (changes) {
+      return NodeTexts.awaiting(texts, 0);
+    }
+    return seen.former().kubeVip() == null
+        ? texts
+        : NodeTexts.awaiting(texts, FormerOwners.KUBE_VIP_PORT);
+  }
+
+  /** Until the kube-vips of a resource that had the other provider are gone, they have them. */
+  @Override
+  public Map<Component, Set<String>> holding(
+      Snapshot seen, EndpointPlan plan, Map<String, String> texts) {
+    Map<Component, Set<String>> predecessor = Predecessor.of(seen);
+    return predecessor.isEmpty() ? Map.of(Component.VIP, texts.keySet()) : predecessor;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.mainstay.operator.endpoint.kubevip;
+
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The pods that have the virtual IPs of one network. kube-vip knows only one name for the
+ * interface, so nodes with different names need different DaemonSets.
+ *
+ * @param nodes on which the interface has this name
+ */
+record Group(int network, String iface, Set<String> addresses, Set<String> nodes) {
+  /** {@code texts}: configurations of the nodes. */
+  static Collection<Group> of(EndpointPlan plan, Map<String, String> texts) {
+    Map<String, Integer> networks = Networks.of(plan, texts.values());
+    Map<String, Group> groups = new TreeMap<>();
+    for (Instance instance : plan.instances()) {
+      int network = networks.getOrDefault(instance.address(), 0);
+      for (Candidate candidate : instance.candidates()) {
+        Group group =
+            groups.computeIfAbsent(
+                network + " " + candidate.iface(),
+                key -> new Group(network, candidate.iface(), new TreeSet<>(), new TreeSet<>()));
+        group.addresses().add(instance.address());
+        group.nodes().add(candidate.node());
+      }
+    }
+    return groups.values();
+  }
+
+  /** The nodes of each group, by its component. */
+  static Map<Component, Set<String>> nodes(EndpointPlan plan, Map<String, String> texts) {
+    Map<Component, Set<String>> nodes = new TreeMap<>();
+    of(plan, texts).forEach(group -> nodes.put(group.component(), group.nodes()));
+    return nodes;
+  }
+
+  /** The name of an interface may have characters that the name of an object may not have. */
+  Component component() {
+    String name = iface.matches("[a-z0-9]+") ? iface : ConfigHash.of(iface);
+    return Component.more(network + "-" + name);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.mainstay.operator.endpoint.kubevip;
+
+import dev.mainstay.api.v1alpha1.KubeVip.Lease;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.endpoint.rollout.RolloutState;
+import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
+import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Takes a Lease from a node that cannot serve its virtual IPs. kube-vip renews the Lease over
+ * another network after a cable was pulled. It also keeps the index of an interface that was
+ * deleted, and cannot add an address to a new one of the same name.
+ */
+final class LeaseRepair {
+  /** A report may be two seconds older than the Lease, and more on a busy node. */
+  static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final Snapshot seen;
+  private final RolloutState state;
+  private final Memory memory;
+  private final Collection<Group> groups;
+  private final Connectivity links;
+
+  /** One node's part in a network: its kube-vip, and what its agent says about the addresses. */
+  private record Member(Group group, Pod pod, List<NodeReport.Vrrp> addresses) {
+    boolean isIn(String wanted) {
+      return addresses.stream().allMatch(address -> address.state().equals(wanted));
+    }
+
+    boolean hasAnAddress() {
+      return addresses.stream().anyMatch(NodeReport.Vrrp::present);
+    }
+
+    String key() {
+      return group.network() + " " + pod.name();
+    }
+  }
+
+  LeaseRepair(Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
+    this.seen = seen;
+    this.state = state;
+    this.memory = memory;
+    this.groups = Group.of(plan, state.wantedVrrp());
+    this.links = Connectivity.of(seen, plan);
+  }
+
+  Optional<Step> next(Lease lease) {
+    List<Member> members = members();
+    List<Member> failed =
+        members.stream()
+            .filter(member -> hasLease(member) && (member.isIn("FAULT") || !member.hasAnAddress()))
+            .toList();
+    memory.stranded.retain(failed.stream().map(Member::key).toList());
+    List<Step> steps = new ArrayList<>();
+    for (Member holder : failed) {
+      // FAULT with the address can only be the link. Without it, kube-vip may just have started.
+      if (memory.stranded.time(holder.key(), true).compareTo(PATIENCE) >= 0
+          || holder.hasAnAddress()) {
+        relieved(holder, members, lease).ifPresent(steps::add);
+      }
+    }
+    return steps.stream().findFirst().or(() -> restarted(members));
+  }
+
+  private List<Member> members() {
+    Map<String, NodeReport> reports = seen.reports();
+    List<Member> members = new ArrayList<>();
+    for (Group group : groups) {
+      for (String node : group.nodes()) {
+        List<NodeReport.Vrrp> addresses =
+            Stream.ofNullable(reports.get(node))
+                .flatMap(report -> report.vrrp().stream())
+                .filter(vrrp -> group.addresses().contains(vrrp.address()))
+                .toList();
+        state
+            .pod(group.component(), node)
+            .filter(pod -> !addresses.isEmpty())
+            .ifPresent(pod -> members.add(new Member(group, pod, addresses)));
+      }
+    }
+    return members;
+  }
+
+  private boolean hasLease(Member member) {
+    Map<String, Set<String>> leases = seen.holders().own().claims();
+    return member.addresses().stream()
+        .anyMatch(
+            vrrp -> leases.getOrDefault(vrrp.address(), Set.of()).contains(member.pod().node()));
+  }
+
+  /** Without a successor, a new kube-vip helps only if the link works. */
+  private Optional<Step> relieved(Member holder, List<Member> members, Lease lease) {
+    int network = holder.group().network();
+    Pod pod = holder.pod();
+    return members.stream()
+        .filter(other -> other.group().network() == network && !other.equals(holder))
+        .filter(other -> other.isIn("BACKUP") && other.pod().ready())
+        .map(other -> other.pod().node())
+        .filter(node -> seen.ready(node) && reachesTheApi(node))
+        .min(Comparator.comparing(seen::cordoned))
+        .<Step>map(
+            successor ->
+                new Step.PassLeases(
+                    Map.of(Names.lease(seen.name(), network), Map.of(pod.node(), pod.name())),
+                    successor,
+                    lease.durationSeconds(),
+                    lease.retryPeriodSeconds(),
+                    false))
+        .or(() -> holder.isIn("BACKUP") ? Optional.of(replaced(pod)) : Optional.empty());
+  }
+
+  private boolean reachesTheApi(String node) {
+    NodeReport report = seen.reports().get(node);
+    return report != null && report.healthyLoadBalancers() > 0;
+  }
+
+  /**
+   * kube-vip ends at once while its link is down, and the kubelet waits up to five minutes before
+   * it starts it again. So the pod is replaced once, when the link is back.
+   */
+  private Optional<Step> restarted(List<Member> members) {
+    memory.offline.retainAll(state.pods().stream().map(Pod::name).toList());
+    for (Member member : members) {
+      Pod pod = member.pod();
+      if (member.group().addresses().stream().anyMatch(a -> links.isOffline(pod.node(), a))) {
+        memory.offline.add(pod.name());
+      } else if (memory.offline.remove(pod.name()) && !pod.ready()) {
+        return Optional.of(replaced(pod));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Step replaced(Pod pod) {
+    return new Step.ReplacePod(pod.component(), pod.node(), pod.name());
+  }
+}

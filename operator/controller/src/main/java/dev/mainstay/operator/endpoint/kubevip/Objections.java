@@ -1,0 +1,81 @@
+package dev.mainstay.operator.endpoint.kubevip;
+
+import dev.mainstay.api.v1alpha1.VirtualIP;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.status.Verdict.Allow;
+import dev.mainstay.operator.status.Verdict.Reject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What kube-vip cannot do, although the spec asks for it. */
+final class Objections {
+  private Objections() {}
+
+  /** With a Lease for each network. {@code image}: of kube-vip. */
+  static Verdict of(Snapshot seen, String image) {
+    return Verdict.strictest(List.of(always(seen, image), leased(seen)));
+  }
+
+  /** In every mode. */
+  static Verdict always(Snapshot seen, String image) {
+    String subject = subject(seen);
+    Optional<String> defect = Versions.defect(image);
+    if (defect.isPresent()) {
+      return new Reject(
+          EndpointReason.IMAGE_NOT_ALLOWED,
+          "%sthe chart's value kubeVip.image names %s, but %s. Set the tag to v1.2.1."
+              .formatted(subject, image, defect.get()));
+    }
+    if (seen.spec().failover().preempt()) {
+      return refused(
+          subject
+              + "spec.failover.preempt is true, but kube-vip has no priorities. Set it to false.");
+    }
+    for (VirtualIP vip : seen.spec().virtualIPs()) {
+      if (vip.preferredNode() != null) {
+        return refused(
+            "%s%s.preferredNode is set, but kube-vip has no priorities. Leave it out."
+                .formatted(subject, field(seen, vip)));
+      }
+    }
+    return new Allow();
+  }
+
+  private static Verdict leased(Snapshot seen) {
+    String subject = subject(seen);
+    if (Networks.of(seen.plan(), seen.writtenVrrp().values()).values().stream()
+        .anyMatch(network -> network >= PortSlot.NETWORKS)) {
+      return refused(
+          "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."
+              .formatted(subject, PortSlot.NETWORKS));
+    }
+    for (VirtualIP vip : seen.spec().virtualIPs()) {
+      Set<String> nodes = seen.former().of(vip.address());
+      if (!nodes.isEmpty() && !seen.served().contains(vip.address())) {
+        return new Reject(
+            EndpointReason.ADDRESS_IN_USE,
+            "%s%s.address %s is on node %s already, and kube-vip would remove it there before another node has"
+                    .formatted(subject, field(seen, vip), vip.address(), String.join(", ", nodes))
+                + " it. Take it away yourself when no client uses it, or choose the provider"
+                + " HAProxyKeepalived, which takes it over without a break.");
+      }
+    }
+    return new Allow();
+  }
+
+  static String subject(Snapshot seen) {
+    return "ControlPlaneEndpoint " + seen.name() + ": ";
+  }
+
+  static String field(Snapshot seen, VirtualIP vip) {
+    return "spec.virtualIPs[%d]".formatted(seen.spec().virtualIPs().indexOf(vip));
+  }
+
+  static Verdict refused(String message) {
+    return new Reject(EndpointReason.NOT_SUPPORTED, message);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.mainstay.operator.endpoint.observe;
+
+import dev.mainstay.operator.protocol.http.HttpConnection;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
+
+/** Asks {@code /whoami} on the answer port of one virtual IP. */
+final class AnswerPort implements VipWatch.Line {
+  /**
+   * This is shorter than the kernel's first SYN retry, which comes after 1 s. So a lost SYN counts
+   * as a failed attempt.
+   */
+  static final Duration TIMEOUT = Duration.ofMillis(500);
+
+  /** With HTTP/1.0, HAProxy closes the connection after the answer. */
+  private static final String REQUEST = "GET /whoami HTTP/1.0\r\n\r\n";
+
+  private final InetSocketAddress target;
+  private final ExecutorService threads;
+  private final LongSupplier nanos;
+
+  /** {@code threads}: one virtual thread per task. */
+  AnswerPort(InetSocketAddress target, ExecutorService threads, LongSupplier nanos) {
+    this.target = target;
+    this.threads = threads;
+    this.nanos = nanos;
+  }
+
+  /**
+   * HAProxy does not notice this connection ({@code defer-accept}), because no request follows. The
+   * kernel answers for it, as long as it listens.
+   *
+   * <p>The connection ends at once. If its reset came after that HAProxy has stopped, Linux would
+   * consider the queue of the other one full for ever (docs/ports.md#kernel-settings).
+   */
+  @Override
+  public boolean touch(Duration patience) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
+      // It ends with a reset, so neither side has to remember it.
+      socket.setSoLinger(true, 0);
+      socket.connect(target, Math.toIntExact(patience.toMillis()));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public Future<VipWatch.Answer> ask() {
+    return threads.submit(this::askAndWait);
+  }
+
+  @Override
+  public VipWatch.Answer askAndWait() {
+    long started = nanos.getAsLong();
+    return new VipWatch.Answer(started, answerSince(started));
+  }
+
+  private Optional<String> answerSince(long started) {
+    long end = started + TIMEOUT.toNanos();
+    try (var connection = new HttpConnection(target, null, nanos, end)) {
+      HttpConnection.Answer answer = connection.ask(REQUEST, end);
+      return answer.status() == 200 ? firstWord(answer.body()) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // all failures count as no answer
+    }
+  }
+
+  private static Optional<String> firstWord(String body) {
+    // A regular expression would need a quarter of the CPU of a question.
+    String words = body.strip();
+    int end = words.indexOf(' ');
+    String holder = end < 0 ? words : words.substring(0, end);
+    return holder.isEmpty() ? Optional.empty() : Optional.of(holder);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.mainstay.operator.endpoint.observe;
+
+import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
+import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.PollPhase;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Reads one node's {@code /status} every second. */
+final class NodePoller implements AutoCloseable {
+
+  private final String address;
+  private final int port;
+  private final Fetcher fetcher;
+  private final ReportReader reader;
+  private final Clock clock;
+  private final Runnable onChange;
+  private final LoopGuard round;
+  private Heartbeat agent = Heartbeat.NONE;
+  private SteadyInterfaces interfaces = SteadyInterfaces.NONE;
+  private volatile NodeSight sight;
+  private volatile boolean closed;
+
+  NodePoller(
+      String node, String address, int port, Fetcher fetcher, Clock clock, Runnable onChange) {
+    this.address = address;
+    this.port = port;
+    this.fetcher = fetcher;
+    this.reader = new ReportReader(fetcher);
+    this.clock = clock;
+    this.onChange = onChange;
+    this.round = new LoopGuard("status of node " + node);
+    this.sight = new NodeSight(node, null, null, 0);
+    // A virtual thread would need twice the CPU, because other threads wake it.
+    Thread.ofPlatform().daemon().name("node-poller").start(this::poll);
+  }
+
+  NodeSight sight() {
+    return sight;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  private void poll() {
+    while (!closed) {
+      NodeSight before = sight;
+      if (!round.run(() -> sight = asked(before))) {
+        sight = before.failed();
+      }
+      if (sight.differsFrom(before)) {
+        round.run(onChange);
+      }
+      LockSupport.parkNanos(PollPhase.REPLICA.after(clock.instant()).toNanos());
+    }
+  }
+
+  private NodeSight asked(NodeSight before) {
+    Optional<NodeReport.Answer> answer =
+        fetcher.text(address, port, "/status").flatMap(reader::read);
+    if (answer.isEmpty()) {
+      return before.failed();
+    }
+    Instant now = clock.instant();
+    agent = agent.next(answer.get().time(), now);
+    NodeReport report = answer.get().report();
+    interfaces = interfaces.next(report.interfaces());
+    return before.answered(report.withInterfaces(interfaces.steady()), agent, now);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks whether the nodes announce the virtual IPs by BGP. Pure. */
+final class Announcement {
+  private static final String NO_SESSION = " has no BGP session with any router";
+
+  private Announcement() {}
+
+  /** The condition Available: one node is enough. */
+  static Line available(Snapshot seen) {
+    if (seen.reports().isEmpty()) {
+      return Line.unknown(Line.NO_REPORTS);
+    }
+    List<String> silent =
+        seen.announcing().entrySet().stream()
+            .filter(address -> address.getValue().isEmpty())
+            .map(Map.Entry::getKey)
+            .toList();
+    return silent.isEmpty()
+        ? new Line(
+            Truth.TRUE,
+            EndpointReason.ANSWERING,
+            "A node with a BGP session announces each virtual IP; the routers are not asked.")
+        : new Line(
+            Truth.FALSE,
+            EndpointReason.NO_HOLDER,
+            "No node announces virtual IP %s%s"
+                .formatted(String.join(", ", silent), because(reasons(seen))));
+  }
+
+  /** The condition HolderUnique. With BGP, every node that works should announce all addresses. */
+  static Line everywhere(Snapshot seen) {
+    Map<String, NodeReport> reports = seen.reports();
+    if (reports.isEmpty()) {
+      return Line.unknown(Line.NO_REPORTS);
+    }
+    List<String> reasons = reasons(seen);
+    return reasons.isEmpty()
+        ? new Line(
+            Truth.TRUE,
+            EndpointReason.ANNOUNCED,
+            ("Every node that reports (%s) announces each virtual IP. Outages are not measured,"
+                    + " because each replica of the operator has the address on its own node.")
+                .formatted(String.join(", ", reports.keySet())))
+        : new Line(
+            Truth.FALSE,
+            EndpointReason.NOT_ANNOUNCED,
+            "Not every node announces the virtual IPs" + because(reasons));
+  }
+
+  /** Why nodes do not announce an address; one reason for each of them. */
+  private static List<String> reasons(Snapshot seen) {
+    Set<String> addresses = Set.copyOf(seen.addresses());
+    List<String> reasons = new ArrayList<>();
+    new TreeMap<>(seen.reports())
+        .forEach(
+            (node, report) -> {
+              Set<String> states = new TreeSet<>();
+              report.vrrp().stream()
+                  .filter(vrrp -> addresses.contains(vrrp.address()))
+                  .map(NodeReport.Vrrp::state)
+                  .filter(state -> !state.equals("MASTER"))
+                  .forEach(states::add);
+              if (report.vrrp().isEmpty()) {
+                reasons.add(node + " has no configuration yet");
+              } else if (states.contains("NO_BGP_SESSION")) {
+                reasons.add(node + NO_SESSION);
+              } else if (!states.isEmpty()) {
+                reasons.add(
+                    node + " has no kube-vip, or no load balancer that reaches an API server");
+              }
+            });
+    return reasons;
+  }
+
+  /** The end of a message. */
+  private static String because(List<String> reasons) {
+    if (reasons.isEmpty()) {
+      return ".";
+    }
+    return ": "
+        + String.join("; ", reasons)
+        + "."
+        + (reasons.stream().anyMatch(reason -> reason.endsWith(NO_SESSION))
+            ? " Compare spec.kubeVip.bgp with the configuration of the routers: both AS numbers, the"
+                + " password, and the addresses of the nodes."
+            : "");
+  }
+}

@@ -1,0 +1,192 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks whether every API server answers the health check, and names those that do not. Pure. */
+final class BackendHealth {
+  private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
+
+  private BackendHealth() {}
+
+  static Line of(Snapshot seen, EndpointPlan plan) {
+    Map<String, NodeReport> reports = seen.reports();
+    if (reports.isEmpty()) {
+      return Line.unknown(Line.NO_REPORTS);
+    }
+    if (loadBalancers(reports.values()).noneMatch(LoadBalancer::healthy)) {
+      return Line.unknown("No HAProxy answers, so the API servers are not checked.");
+    }
+    List<String> excluded =
+        reports.values().stream().flatMap(r -> r.excluded().stream()).distinct().sorted().toList();
+    if (!excluded.isEmpty()) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.OTHER_CLUSTER,
+          ("The etcd member of %s belongs to another cluster than the majority, so the load"
+                  + " balancers do not use that node's API server, and the node holds no virtual IP."
+                  + " %s")
+              .formatted(String.join(", ", excluded), ExcludedNodes.ADVICE));
+    }
+    int up = seen.backendsUp();
+    Layout layout = seen.cluster().layout();
+    String path = plan.spec().healthCheck().path();
+    if (up == seen.backends()) {
+      Set<String> holders = seen.holders().nodes();
+      return reports.entrySet().stream()
+          .filter(r -> holders.contains(r.getKey()) && r.getValue().backendsUp() < up)
+          .findFirst()
+          .map(r -> narrow(r.getKey(), r.getValue(), up))
+          .orElseGet(() -> allAnswer(reports.values(), path, layout));
+    }
+    List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
+    if (!forbidding.isEmpty() && forbidding.containsAll(seen.backendsDown())) {
+      return forbidden(forbidding, path);
+    }
+    // Only a load balancer of an earlier version takes a server that answers 401 for down.
+    List<String> refusing =
+        answering(UNAUTHORIZED, loadBalancers(reports.values()).filter(lb -> lb.backendsUp() == 0));
+    if (!refusing.isEmpty()) {
+      return anonymousAccessOff(
+          Truth.FALSE,
+          refusing,
+          path,
+          layout,
+          "These load balancers send no token yet. Let the roll-out replace them");
+    }
+    return new Line(
+        Truth.FALSE,
+        up == 0 ? EndpointReason.NONE_ANSWERS : EndpointReason.SOME_DO_NOT_ANSWER,
+        "%d of %d API servers answer the health check GET %s%s."
+            .formatted(up, seen.backends(), path, away(plan, Set.copyOf(seen.backendsDown()))));
+  }
+
+  private static Line allAnswer(Collection<NodeReport> reports, String path, Layout layout) {
+    List<String> unknown =
+        reports.stream().flatMap(BackendHealth::readinessUnknown).distinct().sorted().toList();
+    if (unknown.isEmpty()) {
+      return new Line(Truth.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers.");
+    }
+    return anonymousAccessOff(
+        Truth.UNKNOWN,
+        unknown,
+        path,
+        layout,
+        ("They get clients, but their readiness is unknown. If that lasts for two minutes, the token"
+                + " in the Secret %s is missing or refused. Delete that Secret in Mainstay's"
+                + " namespace, and let helm upgrade make it again")
+            .formatted(LbDaemonSet.TOKEN_SECRET));
+  }
+
+  /** One load balancer of the two is not enough: a new one makes its first check without token. */
+  private static Stream<String> readinessUnknown(NodeReport report) {
+    List<LoadBalancer> running =
+        report.loadBalancers().values().stream().filter(LoadBalancer::healthy).toList();
+    return answering(UNAUTHORIZED, running.stream()).stream()
+        .filter(
+            server ->
+                running.stream()
+                    .allMatch(lb -> lb.checkCodes().getOrDefault(server, 0) == UNAUTHORIZED));
+  }
+
+  private static Line anonymousAccessOff(
+      Truth truth, List<String> servers, String path, Layout layout, String remedy) {
+    // Older versions of k3s do not start with an AuthenticationConfiguration that sets this.
+    String withoutToken =
+        layout.rancher()
+            ? "with anonymous-auth=true in kube-apiserver-arg of " + layout.configuration()
+            : "where anonymous.conditions of the AuthenticationConfiguration allows that path, or"
+                + " with --anonymous-auth=true";
+    return new Line(
+        truth,
+        EndpointReason.ANONYMOUS_ACCESS_OFF,
+        ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off. %s."
+                + " No token is needed %s.")
+            .formatted(String.join(", ", servers), path, remedy, withoutToken));
+  }
+
+  private static Line forbidden(List<String> servers, String path) {
+    return new Line(
+        Truth.FALSE,
+        EndpointReason.HEALTH_CHECK_FORBIDDEN,
+        ("The API servers of %s answer 403 to the health check GET %s, so they get clients only"
+                + " while no other is ready. A server that starts does so for a moment. If it lasts,"
+                + " allow the path by RBAC for the groups system:unauthenticated and"
+                + " system:authenticated, or set spec.healthCheck.path to one that the ClusterRole"
+                + " system:public-info-viewer allows them.")
+            .formatted(String.join(", ", servers), path));
+  }
+
+  private static Stream<LoadBalancer> loadBalancers(Collection<NodeReport> reports) {
+    return reports.stream().flatMap(report -> report.loadBalancers().values().stream());
+  }
+
+  /** Nodes whose API server gave this answer to the last health check of any of these. */
+  private static List<String> answering(int code, Stream<LoadBalancer> loadBalancers) {
+    return loadBalancers
+        .flatMap(lb -> lb.checkCodes().entrySet().stream())
+        .filter(check -> check.getValue() == code)
+        .map(Map.Entry::getKey)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * The holder reaches fewer API servers than others do, and clients depend on the holder. It also
+   * learns of a dead server before the others, so the message does not claim that all answer.
+   */
+  private static Line narrow(String node, NodeReport report, int up) {
+    String down =
+        report.backendsDown().isEmpty() ? "" : ", not " + String.join(", ", report.backendsDown());
+    return new Line(
+        Truth.FALSE,
+        EndpointReason.SOME_DO_NOT_ANSWER,
+        ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s. The last health"
+                + " checks of another node reached all. If that lasts, look at the network from %s"
+                + " to them.")
+            .formatted(node, report.backendsUp(), up, down, node));
+  }
+
+  /** The API servers that are down, and what to do; empty if no agent names them. */
+  private static String away(EndpointPlan plan, Set<String> down) {
+    List<Backend> away = plan.backends().stream().filter(b -> down.contains(b.name())).toList();
+    if (away.isEmpty()) {
+      return "";
+    }
+    String names =
+        away.stream()
+            .map(b -> "%s (%s)".formatted(b.name(), hostPort(b)))
+            .collect(Collectors.joining(", "));
+    return ("; not %s. On a node, curl -k 'https://%s%s?verbose' says what that API server lacks (without"
+            + " anonymous access: kubectl --server with get --raw); if it"
+            + " gives no answer, look at node %s and at its kube-apiserver and etcd containers"
+            + " (crictl ps -a)")
+        .formatted(
+            names,
+            hostPort(away.getFirst()),
+            plan.spec().healthCheck().path(),
+            away.getFirst().name());
+  }
+
+  private static String hostPort(Backend backend) {
+    return (backend.address().contains(":") ? "[%s]:%d" : "%s:%d")
+        .formatted(backend.address(), backend.port());
+  }
+}

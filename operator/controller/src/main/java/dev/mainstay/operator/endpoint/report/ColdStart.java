@@ -1,0 +1,153 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.dataplane.AddressLifetime;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Checks whether the control plane can start after all nodes lost power. A kubelet that reaches its
+ * API server only through the virtual IP cannot start the pods that provide the virtual IP. Pure.
+ */
+public final class ColdStart {
+  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+
+  private ColdStart() {}
+
+  /** Includes nodes that do not report now, because those are the ones that will have to boot. */
+  static Line of(Snapshot seen) {
+    if (seen.cluster().layout().rancher()) {
+      return new Line(
+          Truth.TRUE,
+          EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
+          "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
+    }
+    List<String> virtualIps = new ArrayList<>(seen.addresses());
+    seen.cluster().older().forEach(other -> virtualIps.addAll(other.spec().addresses()));
+    return of(
+        virtualIps,
+        seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),
+        seen.nodeAddresses(),
+        seen.view().kubeletServers(),
+        seen.surroundings().resolved());
+  }
+
+  /**
+   * The condition.
+   *
+   * @param balancerPort on which HAProxy listens on every node; its pods need a kubelet, too
+   * @param nodes address by node name
+   * @param servers by node, the URL in its kubelet.conf; empty text where it cannot be read
+   * @param resolved addresses by DNS name
+   */
+  static Line of(
+      Collection<String> virtualIPs,
+      int balancerPort,
+      Map<String, String> nodes,
+      Map<String, String> servers,
+      Map<String, Set<String>> resolved) {
+    List<String> waiting = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    List<String> elsewhere = new ArrayList<>();
+    new TreeMap<>(nodes)
+        .forEach(
+            (node, address) -> {
+              Optional<String> host = host(servers.getOrDefault(node, ""));
+              Set<String> targets =
+                  host.map(h -> isLiteral(h) ? Set.of(h) : resolved.getOrDefault(h, Set.of()))
+                      .orElse(Set.of());
+              String named = node + " (" + servers.getOrDefault(node, "") + ")";
+              if (targets.isEmpty()) {
+                unknown.add(host.isPresent() ? named : node);
+              } else if (targets.stream().anyMatch(virtualIPs::contains)
+                  || (port(servers.getOrDefault(node, "")) == balancerPort
+                      && targets.stream()
+                          .anyMatch(t -> LOOPBACK.contains(t) || nodes.containsValue(t)))) {
+                waiting.add(named);
+              } else if (!targets.contains(address) && !LOOPBACK.containsAll(targets)) {
+                elsewhere.add(named);
+              }
+            });
+    if (!waiting.isEmpty()) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.KUBELET_NEEDS_VIRTUAL_IP,
+          ("After a power loss of all nodes the kubelet of %s would wait for a virtual IP or"
+                  + " load balancer that needs pods which it has to start. Point it at the API server of its own"
+                  + " node, there: KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config set-cluster"
+                  + " \"$(KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config view -o"
+                  + " jsonpath='{.clusters[0].name}')\" --server=https://<the node's own"
+                  + " address>:6443, then restart the kubelet.")
+              .formatted(String.join(", ", waiting)));
+    }
+    if (!unknown.isEmpty()) {
+      return Line.unknown(
+          ("Which API server the kubelet of %s uses is not known: /etc/kubernetes/kubelet.conf is"
+                  + " not there, was replaced after the vip pod of the node began, names a host that"
+                  + " does not resolve, or the node has not reported yet. On a control-plane node it"
+                  + " has to name the API server of the node itself.")
+              .formatted(String.join(", ", unknown)));
+    }
+    return nodes.isEmpty()
+        ? Line.unknown(Line.NO_REPORTS)
+        : new Line(
+            Truth.TRUE,
+            EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
+            elsewhere.isEmpty()
+                ? "The kubelet.conf of each selected node names that node itself, and no virtual IP."
+                : "No kubelet.conf names the virtual IP; but that of %s waits for the API"
+                        .formatted(String.join(", ", elsewhere))
+                    + " server of another host.");
+  }
+
+  /**
+   * Whether the condition is False. While it is unknown, as after a restart of the operator, the
+   * answer in the nodes' configurations stays.
+   */
+  public static boolean kubeletNeedsAddress(Snapshot seen) {
+    return switch (of(seen).truth()) {
+      case TRUE -> false;
+      case FALSE -> true;
+      case UNKNOWN -> AddressLifetime.wasNeeded(seen.writtenVrrp().values());
+    };
+  }
+
+  /** Names that have to be resolved for {@link #of}. */
+  public static Set<String> names(Collection<String> servers) {
+    return servers.stream()
+        .flatMap(s -> host(s).stream())
+        .filter(h -> !isLiteral(h))
+        .collect(java.util.stream.Collectors.toUnmodifiableSet());
+  }
+
+  private static Optional<String> host(String url) {
+    return parsed(url).map(URI::getHost);
+  }
+
+  private static int port(String url) {
+    return parsed(url).map(URI::getPort).orElse(-1);
+  }
+
+  private static Optional<URI> parsed(String url) {
+    try {
+      return Optional.of(new URI(url));
+    } catch (URISyntaxException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isLiteral(String host) {
+    return LOOPBACK.contains(host) || host.startsWith("[") || host.matches("[0-9.]+");
+  }
+}

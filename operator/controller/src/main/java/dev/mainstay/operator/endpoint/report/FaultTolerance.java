@@ -1,0 +1,239 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether a node may fail or be taken down without losing a virtual IP.
+ *
+ * <p>One rule, {@link #survive}, answers for both kinds: the condition FaultTolerant of a
+ * ControlPlaneEndpoint, and the effect on virtual IPs in the disruption status of an EtcdTopology.
+ */
+public final class FaultTolerance implements AddressSurvival {
+  private final EndpointObserver observer;
+  private final Clock clock;
+
+  /** Uses only what this replica observes, so it also works on replicas that do not lead. */
+  public FaultTolerance(EndpointObserver observer, Clock clock) {
+    this.observer = observer;
+    this.clock = clock;
+  }
+
+  @Override
+  public Outlook ifLost(String node) {
+    return ifLost(node, Set.of());
+  }
+
+  @Override
+  public Outlook ifLost(String node, Set<String> leaving) {
+    Outlook worst = Outlook.SURVIVES;
+    for (String endpoint : observer.endpoints()) {
+      Outlook outlook = ifLost(endpoint, observer.view(endpoint), node, leaving, clock.instant());
+      if (outlook.survives() == Truth.FALSE) {
+        return outlook;
+      }
+      worst = outlook.survives() == Truth.UNKNOWN ? outlook : worst;
+    }
+    return worst;
+  }
+
+  @Override
+  public Set<String> nodes() {
+    return observer.endpoints().stream()
+        .flatMap(endpoint -> observer.view(endpoint).nodes().keySet().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * What happens to one endpoint if the node is lost, beside those in {@code leaving}. A node
+   * without a load balancer of this endpoint can always be lost.
+   */
+  static Outlook ifLost(
+      String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
+    if (!view.nodes().isEmpty() && !view.nodes().containsKey(node)) {
+      return Outlook.SURVIVES;
+    }
+    List<Optional<NodeReport>> others =
+        view.nodes().values().stream()
+            .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
+            .map(sight -> sight.fresh(now))
+            .toList();
+    List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();
+    Set<String> addresses =
+        served(
+            view.addresses().keySet(),
+            view.nodes().values().stream().flatMap(sight -> sight.fresh(now).stream()).toList());
+    if (!view.nodes().isEmpty() && survive(addresses, reports)) {
+      return Outlook.SURVIVES;
+    }
+    if (view.nodes().isEmpty() || others.stream().anyMatch(Optional::isEmpty)) {
+      return new Outlook(
+          Truth.UNKNOWN,
+          "not every node of ControlPlaneEndpoint %s has given its status lately"
+              .formatted(endpoint));
+    }
+    return new Outlook(
+        Truth.FALSE,
+        canBeHeld(addresses, reports)
+            ? "no other API server answers behind ControlPlaneEndpoint " + endpoint
+            : "no other node can hold the virtual IPs of ControlPlaneEndpoint " + endpoint);
+  }
+
+  /**
+   * The condition FaultTolerant.
+   *
+   * @param was whether it is True so far. Then the report of a silent node counts for some more
+   *     seconds, because its agent may only restart. It never makes the condition True
+   */
+  static Line of(Snapshot seen, boolean was) {
+    Map<String, NodeReport> answering = new TreeMap<>(seen.reports());
+    answering.keySet().removeAll(silent(seen));
+    Line now = of(seen, answering);
+    if (now.truth() == Truth.TRUE || !was || of(seen, seen.reports()).truth() != Truth.TRUE) {
+      return now;
+    }
+    return new Line(
+        Truth.TRUE,
+        EndpointReason.ANOTHER_NODE_MAY_FAIL,
+        "No report from %s just now. An agent may only restart, so this turns False after seven seconds."
+            .formatted(String.join(", ", silent(seen))));
+  }
+
+  /** Selected nodes that did not answer the last poll, or have no recent report. */
+  static Set<String> silent(Snapshot seen) {
+    Set<String> silent = new TreeSet<>(seen.nodes().keySet());
+    seen.view().nodes().values().stream()
+        .filter(sight -> sight.failures() == 0 && sight.fresh(seen.now()).isPresent())
+        .forEach(sight -> silent.remove(sight.node()));
+    return silent;
+  }
+
+  private static Line of(Snapshot seen, Map<String, NodeReport> reports) {
+    Set<String> addresses = served(seen.addresses(), reports.values());
+    if (reports.isEmpty()) {
+      return Line.unknown(Line.NO_REPORTS);
+    }
+    if (seen.nodes().size() == 1) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.ONLY_ONE_NODE,
+          "There is one control-plane node; three survive the loss of one.");
+    }
+    if (seen.nodes().size() == 2) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.EVEN_NODE_COUNT,
+          "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
+              + " loses its quorum with either. Add a third node.");
+    }
+    if (reports.values().stream().noneMatch(NodeReport::mayHold)) {
+      return new Line(
+          Truth.FALSE, EndpointReason.NO_NODE_TO_SPARE, "No node can hold the address now.");
+    }
+    int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
+    long able = reports.values().stream().filter(NodeReport::mayHold).count();
+    String counts =
+        "%d of %d nodes can hold the address and %d of %d API servers answer"
+            .formatted(able, seen.nodes().size(), up, seen.backends());
+    Optional<String> needed =
+        reports.keySet().stream()
+            .sorted()
+            .filter(node -> !survive(addresses, without(node, reports)))
+            .findFirst();
+    if (needed.isPresent()) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.NO_NODE_TO_SPARE,
+          "%s; %s may not fail now%s."
+              .formatted(
+                  counts,
+                  needed.get(),
+                  canBeHeld(addresses, without(needed.get(), reports))
+                      ? ": no node that could take over reaches two API servers"
+                      : ""));
+    }
+    if (!keepsQuorum(reports.size(), seen.nodes().size())) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.NO_NODE_TO_SPARE,
+          "%s; only %d of %d nodes report, and none of them may fail now. If the others are down,"
+                  .formatted(counts, reports.size(), seen.nodes().size())
+              + " stacked etcd would lose its quorum.");
+    }
+    String even =
+        seen.nodes().size() % 2 == 0
+            ? " %d nodes tolerate no more etcd failures than %d; an odd number is better."
+                .formatted(seen.nodes().size(), seen.nodes().size() - 1)
+            : "";
+    String etcd =
+        up < seen.backends()
+            ? " Whether etcd survives the loss of a node is not checked here: see EtcdTopology."
+            : "";
+    return new Line(
+        Truth.TRUE, EndpointReason.ANOTHER_NODE_MAY_FAIL, "%s.%s%s".formatted(counts, even, etcd));
+  }
+
+  /**
+   * The addresses that a node runs. One that was refused cannot be lost, so it must not keep people
+   * from taking a node down. If no node runs any, all of them count.
+   */
+  private static Set<String> served(Collection<String> addresses, Collection<NodeReport> reports) {
+    Set<String> served =
+        reports.stream()
+            .flatMap(report -> report.vrrp().stream())
+            .map(NodeReport.Vrrp::address)
+            .filter(addresses::contains)
+            .collect(Collectors.toSet());
+    return served.isEmpty() ? Set.copyOf(addresses) : served;
+  }
+
+  /**
+   * Whether every address survives if only the nodes with these reports remain. Each address needs
+   * a node that runs it and reaches an API server. That node must count two API servers, because
+   * one of them may be on the lost node.
+   */
+  private static boolean survive(Set<String> addresses, Collection<NodeReport> left) {
+    return canBeHeld(addresses, left.stream().filter(r -> r.backendsUp() >= 2).toList());
+  }
+
+  /** A node can hold only the addresses that its own keepalived runs. */
+  private static boolean canBeHeld(Set<String> addresses, Collection<NodeReport> reports) {
+    List<NodeReport> able = reports.stream().filter(NodeReport::mayHold).toList();
+    return addresses.stream()
+        .allMatch(
+            address ->
+                able.stream()
+                    .anyMatch(r -> r.vrrp().stream().anyMatch(v -> v.address().equals(address))));
+  }
+
+  private static List<NodeReport> without(String node, Map<String, NodeReport> reports) {
+    return reports.entrySet().stream()
+        .filter(report -> !report.getKey().equals(node))
+        .map(report -> report.getValue())
+        .toList();
+  }
+
+  /**
+   * Whether stacked etcd keeps its quorum without one of the nodes that report. An API server
+   * answers nothing without a quorum. For an external etcd, the EtcdTopology has the answer.
+   */
+  private static boolean keepsQuorum(int reporting, int nodes) {
+    return reporting - 1 > nodes / 2;
+  }
+}

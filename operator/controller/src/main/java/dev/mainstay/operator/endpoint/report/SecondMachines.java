@@ -1,0 +1,91 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.facts.HolderViews;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of the condition HolderUnique that concerns machines which report nothing. The agent of
+ * a holder finds them by ARP, and has already waited for a move to end. Pure.
+ */
+final class SecondMachines {
+  private SecondMachines() {}
+
+  /** The False condition; empty if no such machine answers. */
+  static Optional<Line> found(Snapshot seen) {
+    List<String> texts = new ArrayList<>();
+    for (HolderViews view : seen.holders().views()) {
+      seen.reports()
+          .forEach(
+              (holder, report) -> {
+                if (view.heard().contains(holder)) {
+                  report.alsoAnswering().getOrDefault(view.address(), List.of()).stream()
+                      .flatMap(mac -> text(seen, view, holder, mac).stream())
+                      .forEach(texts::add);
+                }
+              });
+    }
+    return texts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Line(Truth.FALSE, EndpointReason.SEVERAL_HOLDERS, String.join(" ", texts)));
+  }
+
+  /** The True condition. It claims nothing about other machines unless the holders have asked. */
+  static Line none(Snapshot seen) {
+    List<String> unasked =
+        seen.addresses().stream()
+            .filter(
+                address ->
+                    seen.reports().values().stream()
+                        .noneMatch(report -> report.alsoAnswering().containsKey(address)))
+            .toList();
+    return new Line(
+        Truth.TRUE,
+        EndpointReason.ONE_HOLDER,
+        unasked.isEmpty()
+            ? "One node holds each virtual IP, and no other machine answers its ARP probes."
+            : ("One node holds each virtual IP. Whether a machine that does not report has %s, too,"
+                    + " is not known: the holder's agent sends no ARP probes.")
+                .formatted(String.join(", ", unasked)));
+  }
+
+  /** Empty for a node whose own report tells whether it has the address: that is newer. */
+  private static Optional<String> text(Snapshot seen, HolderViews view, String holder, String mac) {
+    String address = view.address();
+    Optional<NodeSight> node =
+        seen.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
+    if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
+      return Optional.empty();
+    }
+    String second =
+        node.map(
+                n ->
+                    ("node %1$s (%2$s) answers for it, too. Look at the kubelet and the vip pod of"
+                            + " %1$s. If its address has not expired after 15 s, remove it there: ip"
+                            + " address flush to %3$s")
+                        .formatted(n.node(), mac, address))
+            .orElse(
+                ("the machine with hardware address %s answers for it, too. Take the address away"
+                        + " there; the switch knows its port")
+                    .formatted(mac));
+    return Optional.of("Virtual IP %s is on node %s, but %s.".formatted(address, holder, second));
+  }
+
+  private static boolean has(NodeSight node, String mac) {
+    NodeReport last = node.report();
+    return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
+  }
+
+  private static boolean runs(NodeSight node, String address) {
+    NodeReport last = node.report();
+    return last != null && last.vrrp().stream().anyMatch(vrrp -> vrrp.address().equals(address));
+  }
+}

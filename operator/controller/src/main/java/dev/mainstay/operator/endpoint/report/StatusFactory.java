@@ -1,0 +1,170 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Candidate;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.NodeStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Ports;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Role;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
+import dev.mainstay.operator.endpoint.facts.HolderViews;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
+import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionSet;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the status of a ControlPlaneEndpoint from a snapshot and its outcome. Pure. */
+final class StatusFactory {
+  /** Limit of the schema. If the list was longer, the API server would refuse the whole status. */
+  private static final int MAX_NODES = 64;
+
+  private StatusFactory() {}
+
+  static ControlPlaneEndpointStatus status(
+      Snapshot seen, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
+    EndpointPlan plan = outcome.plan();
+    Map<String, HolderViews> holders = new HashMap<>();
+    seen.holders().views().forEach(view -> holders.put(view.address(), view));
+    List<VirtualIPStatus> addresses =
+        plan.instances().stream()
+            .map(
+                i ->
+                    seen.spec().routed()
+                        ? announced(seen, i)
+                        : address(seen, plan, i, Objects.requireNonNull(holders.get(i.address()))))
+            .toList();
+    ControlPlaneEndpointStatus before = seen.status();
+    var conditions =
+        new ConditionSet(
+            before == null || before.conditions() == null ? List.of() : before.conditions(),
+            seen.generation(),
+            Clock.fixed(seen.now(), ZoneOffset.UTC));
+    Conditions.put(conditions, seen, outcome, doubts);
+    var slot = new PortSlot(plan.slot());
+    String first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
+    return new ControlPlaneEndpointStatus(
+        seen.generation(),
+        first == null ? null : "https://" + first + ":" + plan.port(),
+        addresses.isEmpty() ? null : holder(addresses.getFirst()),
+        seen.readyNodes() + "/" + seen.nodes().size(),
+        seen.backendsUp() + "/" + seen.backends(),
+        addresses,
+        nodes(seen),
+        new Ports(slot.answerPort(), slot.statusPort()),
+        failover,
+        outcome.switchover(),
+        conditions.toList());
+  }
+
+  private static @Nullable String holder(VirtualIPStatus address) {
+    List<String> announcedBy = address.announcedBy();
+    return announcedBy == null ? address.holder() : announcedBy.size() + " nodes";
+  }
+
+  /** An address that every node should announce by BGP. */
+  private static VirtualIPStatus announced(Snapshot seen, EndpointPlan.Instance instance) {
+    return new VirtualIPStatus(
+        instance.address(),
+        Placement.LOOPBACK,
+        null,
+        null,
+        null,
+        null,
+        candidates(instance),
+        seen.announcing().getOrDefault(instance.address(), Set.of()).stream()
+            .limit(MAX_NODES)
+            .toList());
+  }
+
+  private static List<Candidate> candidates(EndpointPlan.Instance instance) {
+    return instance.candidates().stream()
+        .map(c -> new Candidate(c.node(), c.priority()))
+        .sorted(Comparator.comparing(Candidate::node))
+        .limit(MAX_NODES)
+        .toList();
+  }
+
+  private static VirtualIPStatus address(
+      Snapshot seen, EndpointPlan plan, EndpointPlan.Instance instance, HolderViews views) {
+    Optional<String> holder = views.holder();
+    Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
+    return new VirtualIPStatus(
+        instance.address(),
+        holder
+            .map(h -> allocated == null ? null : allocated.seats().get(h))
+            .map(Allocation.Seat::iface)
+            .orElse(null),
+        holder.orElse(null),
+        holder.map(h -> since(seen, instance.address(), h)).orElse(null),
+        holder.map(views::observedBy).orElse(null),
+        instance.routerId(),
+        candidates(instance),
+        null);
+  }
+
+  /**
+   * When the holder took the address. The time in the status is kept while the holder stays the
+   * same; otherwise this is the time of the snapshot.
+   */
+  private static String since(Snapshot seen, String address, String holder) {
+    return Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
+        .flatMap(List::stream)
+        .filter(v -> v.address().equals(address) && holder.equals(v.holder()))
+        .map(VirtualIPStatus::since)
+        .findFirst()
+        .orElse(seen.now().truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  private static List<NodeStatus> nodes(Snapshot seen) {
+    List<NodeStatus> result = new ArrayList<>();
+    seen.nodeAddresses().entrySet().stream()
+        .limit(MAX_NODES)
+        .forEach(
+            n -> {
+              NodeSight sight = seen.view().nodes().get(n.getKey());
+              Optional<NodeReport> report =
+                  Optional.ofNullable(sight).flatMap(s -> s.fresh(seen.now()));
+              result.add(
+                  new NodeStatus(
+                      n.getKey(),
+                      n.getValue().isEmpty() ? null : n.getValue(),
+                      report.map(StatusFactory::role).orElse(Role.Unknown),
+                      report.map(r -> r.healthyLoadBalancers() + "/2").orElse(null),
+                      report.map(NodeReport::backendsUp).orElse(null),
+                      report.map(NodeReport::config).map(NodeReport.Config::hash).orElse(null),
+                      report.isPresent() || sight == null || sight.seen() == null
+                          ? null
+                          : sight.seen().truncatedTo(ChronoUnit.SECONDS).toString()));
+            });
+    return result;
+  }
+
+  private static Role role(NodeReport report) {
+    List<String> states = report.vrrp().stream().map(NodeReport.Vrrp::state).toList();
+    if (states.contains("MASTER")) {
+      return Role.Holder;
+    }
+    if (states.contains("FAULT") || states.contains("NO_BGP_SESSION")) {
+      return Role.Fault;
+    }
+    return states.contains("BACKUP") ? Role.Backup : Role.Stopped;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.endpoint.plan.Ipv4;
+import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which nodes have a link to the network of which virtual IP, by their last reports. A node that
+ * lacks one network still serves the others. Pure.
+ *
+ * @param offline by virtual IP, the nodes whose interface for it is down, has lost its address or
+ *     does not exist
+ * @param online by virtual IP, the other nodes, unless they are down themselves
+ */
+public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<String>> online) {
+  /** With BGP no node is offline, because the addresses belong to no network. */
+  public static Connectivity of(Snapshot seen, EndpointPlan plan) {
+    Map<String, Set<String>> offline = new TreeMap<>();
+    Map<String, Set<String>> online = new TreeMap<>();
+    Set<String> members = plan.candidates();
+    Map<String, NodeReport> reports = seen.reports();
+    for (Instance instance : plan.instances()) {
+      Set<String> without = new TreeSet<>();
+      Set<String> with = new TreeSet<>();
+      for (NodeFacts node : seen.nodeFacts()) {
+        if (!members.contains(node.name())) {
+          continue;
+        }
+        if (!plan.spec().routed()
+            && isOffline(node, instance)
+            && !takesPart(reports.get(node.name()), instance.address())) {
+          without.add(node.name());
+        } else if (seen.ready(node.name()) || reports.containsKey(node.name())) {
+          with.add(node.name());
+        }
+      }
+      offline.put(instance.address(), without);
+      online.put(instance.address(), with);
+    }
+    return new Connectivity(offline, online);
+  }
+
+  /**
+   * The list of interfaces follows a link that is back only after ten seconds, the state at once.
+   */
+  private static boolean takesPart(@Nullable NodeReport report, String address) {
+    return report != null
+        && report.vrrp().stream()
+            .filter(vrrp -> vrrp.address().equals(address))
+            .anyMatch(vrrp -> vrrp.state().equals("MASTER") || vrrp.state().equals("BACKUP"));
+  }
+
+  /** A node that joined while the network was down is no candidate for its address. */
+  private static boolean isOffline(NodeFacts node, Instance instance) {
+    return node.agent()
+        .map(
+            agent ->
+                instance.candidates().stream()
+                    .filter(candidate -> candidate.node().equals(node.name()))
+                    .noneMatch(candidate -> hasLink(agent, candidate)))
+        .orElse(false);
+  }
+
+  /** Agents report only interfaces that are up. */
+  private static boolean hasLink(NodeFacts.AgentFacts agent, Candidate candidate) {
+    return agent.interfaces().stream()
+        .filter(nic -> nic.name().equals(candidate.iface()))
+        .flatMap(nic -> nic.addresses().stream())
+        .anyMatch(cidr -> Ipv4.host(cidr).equals(candidate.source()));
+  }
+
+  public boolean isOffline(String node, String address) {
+    return offline.getOrDefault(address, Set.of()).contains(node);
+  }
+
+  /**
+   * Virtual IPs that are not expected of this node. Empty for a node that lacks all networks: that
+   * is a fault of the node, and a roll-out waits for it.
+   */
+  public Set<String> excused(String node) {
+    Set<String> lacking = new TreeSet<>(offline.keySet());
+    lacking.removeIf(address -> !isOffline(node, address));
+    return lacking.size() < offline.size() ? lacking : Set.of();
+  }
+
+  /** Virtual IPs whose network is left on fewer than this number of nodes. */
+  Set<String> leftOnFewerThan(int nodes) {
+    Set<String> found = new TreeSet<>(offline.keySet());
+    found.removeIf(
+        address ->
+            offline.getOrDefault(address, Set.of()).isEmpty()
+                || online.getOrDefault(address, Set.of()).size() >= nodes);
+    return found;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Keeps the pods of a node that is no longer selected until its agent has cleaned up. The agent
+ * does so some seconds after its configuration is gone. Nobody else removes its nftables rules, or
+ * an address that was announced by BGP.
+ */
+public final class Leavers {
+  /** The agent needs about five seconds. One that does not answer must not keep its node. */
+  static final Duration LIMIT = Duration.ofSeconds(30);
+
+  private Leavers() {}
+
+  /** The agents of nodes that are not selected, which no probe watches. */
+  public interface Agents {
+    /** Empty if the agent gives no report. */
+    Optional<NodeReport> ask(String address, int statusPort);
+  }
+
+  /** The same settings, with pods on the nodes that have not finished leaving. */
+  public static ChildSettings kept(
+      ChildSettings settings, Snapshot seen, Memory memory, Agents agents) {
+    Set<String> leaving = new TreeSet<>(seated(seen));
+    leaving.removeAll(settings.seated());
+    leaving.removeAll(seen.nodes().keySet());
+    memory.ending.retain(leaving);
+    int port = new PortSlot(settings.slot()).statusPort();
+    return settings.alsoSeated(
+        seen.cluster().nodes().stream()
+            .filter(node -> leaving.contains(node.name()) && node.ready())
+            .filter(node -> memory.ending.time(node.name(), true).compareTo(LIMIT) < 0)
+            .filter(node -> !hasEnded(node.internalIp().flatMap(ip -> agents.ask(ip, port))))
+            .map(Node::name)
+            .toList());
+  }
+
+  /** Nodes that have an agent because its DaemonSet names them. */
+  private static List<String> seated(Snapshot seen) {
+    return Optional.ofNullable(seen.daemonSets().get(Component.VIP))
+        .map(set -> Labels.annotation(set, Labels.SEATED))
+        .map(names -> List.of(names.split(",", -1)))
+        .orElse(List.of());
+  }
+
+  private static boolean hasEnded(Optional<NodeReport> report) {
+    return report.filter(said -> said.vrrp().isEmpty()).isPresent();
+  }
+}

@@ -1,0 +1,181 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the next step: a step of the roll-out, a step of a switchover, or to wait. */
+public final class NextStep {
+  private final Provider provider;
+  private final Snapshot seen;
+  private final Memory memory;
+  private final EndpointPlan plan;
+  private final Rendering rendering;
+  private final Fitness fitness;
+  private final NetworkFaults faults;
+  private final RolloutStates states;
+
+  /**
+   * {@code templates}: hash of each pod template that is wanted; empty if nothing may be applied.
+   */
+  public NextStep(
+      Provider provider,
+      Snapshot seen,
+      Memory memory,
+      EndpointPlan plan,
+      Rendering rendering,
+      Map<Component, String> templates) {
+    this.provider = provider;
+    this.seen = seen;
+    this.memory = memory;
+    this.plan = plan;
+    this.rendering = rendering;
+    Map<Component, Set<String>> holding = provider.holding(seen, plan, rendering.nodes());
+    this.fitness =
+        new Fitness(
+            seen, provider.name(), holding.keySet(), templates, rendering.loadBalancer(), memory);
+    this.faults = NetworkFaults.of(seen, fitness.links(), memory);
+    this.states = new RolloutStates(seen, templates, rendering, fitness, holding, faults);
+  }
+
+  /**
+   * The next step after this verdict. {@code damaged}: components that somebody changed, or whose
+   * configuration is gone.
+   */
+  public Outcome after(Verdict verdict, Set<Component> damaged) {
+    return switch (verdict) {
+      case Verdict.Reject r -> instead(new Step.Stop(r.reason(), r.message() + unmet()));
+      case Verdict.Hold h when h.reason() == EndpointReason.WAITING_FOR_AGENTS -> {
+        Step step = Rollout.agents(states.agents(damaged));
+        yield instead(step instanceof Step.Done ? new Step.Wait(h.reason(), h.message()) : step);
+      }
+      case Verdict.Hold h -> instead(new Step.Wait(h.reason(), h.message() + unmet()));
+      case Verdict.Allow a -> switched(states.all(damaged));
+    };
+  }
+
+  /**
+   * Uses this step instead of a computed one. No switchover starts or continues, but one that takes
+   * too long is ended.
+   */
+  public Outcome instead(Step step) {
+    return new Outcome(plan, rendering, step, switchover());
+  }
+
+  /**
+   * Whether the verdict blocks every step. While we wait for agents, their pods are still started.
+   */
+  public static boolean waits(Verdict verdict) {
+    return verdict instanceof Verdict.Hold h && h.reason() != EndpointReason.WAITING_FOR_AGENTS;
+  }
+
+  /**
+   * Names the hand-overs that have to wait as well, because an administrator may be about to reboot
+   * the node.
+   */
+  private String unmet() {
+    List<String> wishes = new ArrayList<>();
+    boolean drained = !seen.nodes().values().stream().allMatch(Node::cordoned);
+    seen.holders().nodes().stream()
+        .filter(node -> drained && seen.cordoned(node))
+        .forEach(node -> wishes.add("cordoned node " + node + " keeps its virtual IP"));
+    SwitchoverStatus told = switchover();
+    String answered = told == null || told.request() == null ? "" : told.request().node();
+    asked()
+        .filter(node -> !node.equals(answered))
+        .ifPresent(node -> wishes.add("the switchover to " + node + " waits"));
+    return wishes.isEmpty() ? "" : " Until then, " + String.join(", and ", wishes) + ".";
+  }
+
+  private Optional<String> asked() {
+    return Optional.ofNullable(Labels.annotation(seen.endpoint(), Labels.SWITCHOVER))
+        .filter(node -> !node.isEmpty());
+  }
+
+  private Outcome switched(RolloutState state) {
+    Step step = Rollout.next(state);
+    SwitchoverStatus before = running();
+    boolean moving = before != null && before.run() != null && before.run().endedAt() == null;
+    if (ProviderChange.isPending(state) && !moving) {
+      return instead(step);
+    }
+    Optional<Step> repair = moving ? Optional.empty() : provider.repair(seen, plan, state, memory);
+    if (repair.isPresent()) {
+      return instead(repair.get());
+    }
+    Map<String, Optional<String>> holders = faults.served(seen.holders()).agreed();
+    Switchovers.Decision decision =
+        Switchovers.decide(
+            new Switchovers.Input(
+                seen.name(),
+                seen.now(),
+                asked(),
+                running(),
+                step instanceof Step.HandOver h ? Optional.of(h) : Optional.empty(),
+                holders,
+                candidates(state, holders)));
+    Step next = SwitchoverSteps.next(state, decision, step, provider);
+    if (next instanceof Step.ReplacePod r) {
+      // The time limit starts again for the new pod.
+      memory.out.reset(new Memory.NodePod(r.node(), r.component()));
+    }
+    return new Outcome(plan, rendering, next, decision.status());
+  }
+
+  /** The status of planned moves while no step is decided; null if there is none. */
+  private @Nullable SwitchoverStatus switchover() {
+    return SwitchoverEnd.overdue(seen.name(), running(), seen.now());
+  }
+
+  private @Nullable SwitchoverStatus running() {
+    ControlPlaneEndpointStatus status = seen.status();
+    return status == null ? null : status.switchover();
+  }
+
+  /**
+   * Candidates with the highest priority first, because that node would take over without a
+   * switchover.
+   */
+  private List<Switchovers.Candidate> candidates(
+      RolloutState state, Map<String, Optional<String>> holders) {
+    // Only addresses with a holder can move now. Network faults of other addresses do not matter.
+    Predicate<String> held = address -> holders.getOrDefault(address, Optional.empty()).isPresent();
+    Map<String, NodeReport> reports = seen.reports();
+    return plan.instances().stream()
+        .flatMap(i -> i.candidates().stream())
+        .map(EndpointPlan.Candidate::node)
+        .distinct()
+        .map(
+            node -> {
+              NodeSight sight = seen.view().nodes().get(node);
+              return new Switchovers.Candidate(
+                  node,
+                  sight != null && (sight.seen() != null || sight.failures() > 0),
+                  seen.cordoned(node),
+                  fitness.unfit(node, held),
+                  reports.containsKey(node),
+                  state.holding().keySet().stream()
+                      .filter(component -> state.runsOn(node, component))
+                      .allMatch(component -> state.isNewest(component, node)),
+                  fitness.links().excused(node));
+            })
+        .toList();
+  }
+}

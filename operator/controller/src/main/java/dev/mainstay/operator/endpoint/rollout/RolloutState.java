@@ -1,0 +1,216 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The wanted and the observed state. {@link Rollout} uses no other input.
+ *
+ * @param endpoint name of the resource
+ * @param wantedTemplates template hash of each DaemonSet; LB entries are absent while the plan may
+ *     not be served yet
+ * @param templates template hash of each DaemonSet that exists
+ * @param damaged DaemonSets that somebody changed, whose configuration is gone, or that do not know
+ *     yet which nodes keep their pods
+ * @param refusals by component, why the API server refuses to create its pods
+ * @param pods pods of all three DaemonSets, being deleted or not
+ * @param nodes selected nodes by name
+ * @param holders nodes that hold an address of this endpoint now; they are changed last. This and
+ *     the next three leave out the addresses of {@link NetworkFaults}
+ * @param soleHolders nodes that have an address which no other node has
+ * @param doubt why it is uncertain who holds an address; empty when it is not
+ * @param contested by virtual IP that several nodes have, these nodes; {@code doubt} describes the
+ *     same for people
+ * @param owned by virtual IP that no keepalived holds, the nodes whose kernel still has it; the
+ *     node that answers there comes first
+ * @param managed explains that another program has a virtual IP, so that no keepalived may start;
+ *     otherwise empty
+ * @param wantedVrrp keepalived configuration by node
+ * @param writtenVrrp keepalived configuration in the ConfigMap now, by node
+ * @param holding components whose pods have the virtual IPs, with the nodes on which they run
+ */
+public record RolloutState(
+    String endpoint,
+    Map<Component, String> wantedTemplates,
+    Map<Component, String> templates,
+    Set<Component> damaged,
+    Map<Component, String> refusals,
+    List<Pod> pods,
+    Map<String, Node> nodes,
+    Set<String> holders,
+    Set<String> soleHolders,
+    String doubt,
+    Map<String, Set<String>> contested,
+    Map<String, List<String>> owned,
+    String managed,
+    Map<String, String> wantedVrrp,
+    Map<String, String> writtenVrrp,
+    Map<Component, Set<String>> holding) {
+  public RolloutState {
+    wantedTemplates = Map.copyOf(wantedTemplates);
+    templates = Map.copyOf(templates);
+    damaged = Set.copyOf(damaged);
+    refusals = Map.copyOf(refusals);
+    pods = List.copyOf(pods);
+    nodes = Map.copyOf(nodes);
+    holders = Set.copyOf(holders);
+    soleHolders = Set.copyOf(soleHolders);
+    contested = Map.copyOf(contested);
+    owned = Map.copyOf(owned);
+    wantedVrrp = Map.copyOf(wantedVrrp);
+    writtenVrrp = Map.copyOf(writtenVrrp);
+    holding = Map.copyOf(holding);
+  }
+
+  /**
+   * One pod.
+   *
+   * @param ready as the kubelet says
+   * @param proven ready for long enough, and the node reports that this process runs the
+   *     configuration of its template and works
+   * @param trouble why it does not start or is not proven, or empty
+   */
+  public record Pod(
+      Component component,
+      String node,
+      String name,
+      String template,
+      boolean ready,
+      boolean proven,
+      boolean deleting,
+      String trouble) {}
+
+  /**
+   * A selected node.
+   *
+   * @param up the Node is Ready; the roll-out does not wait for nodes that are not Ready, because
+   *     nothing can change there
+   * @param able its report is fresh and says that it holds or could take over every address
+   * @param vrrpHash hash of the configuration that its keepalived runs; empty if the node does not
+   *     report
+   * @param refused complaint of keepalived's own checker about the newest configuration, or empty
+   * @param overdue components that have been out on this node for too long
+   */
+  public record Node(
+      boolean up, boolean able, Optional<String> vrrpHash, String refused, Set<Component> overdue) {
+    public Node {
+      overdue = Set.copyOf(overdue);
+    }
+
+    /** Whether the node reports. */
+    boolean heard() {
+      return vrrpHash.isPresent();
+    }
+
+    /** Whether the node reports that its keepalived has a configuration. */
+    boolean runsVrrp() {
+      return vrrpHash.filter(h -> !h.isEmpty()).isPresent();
+    }
+  }
+
+  /** The node's pod of a DaemonSet, unless it is being deleted. */
+  public Optional<Pod> pod(Component component, String node) {
+    return pods.stream()
+        .filter(p -> p.component().equals(component) && p.node().equals(node) && !p.deleting())
+        .findFirst();
+  }
+
+  /** Whether the pods of this component have the virtual IPs. */
+  public boolean holds(Component component) {
+    return holding.containsKey(component);
+  }
+
+  /** Whether the component has a pod on this node. */
+  boolean runsOn(String node, Component component) {
+    return runsOn(node, component, holding);
+  }
+
+  static boolean runsOn(String node, Component component, Map<Component, Set<String>> holding) {
+    return !component.further() || holding.getOrDefault(component, Set.of()).contains(node);
+  }
+
+  /** The component whose pod has the virtual IPs on this node, or could have them. */
+  Component mover(String node) {
+    return holding.keySet().stream()
+        .filter(component -> runsOn(node, component))
+        .sorted()
+        .findFirst()
+        .orElse(Component.VIP);
+  }
+
+  /** Components that only some providers have. */
+  List<Component> more() {
+    return holding.keySet().stream().filter(Component::further).sorted().toList();
+  }
+
+  /** Sorts nodes by name, with the holders of addresses last. */
+  Comparator<String> holdersLast() {
+    return Comparator.<String, Boolean>comparing(holders::contains)
+        .thenComparing(Comparator.naturalOrder());
+  }
+
+  boolean ready(Component component, String node) {
+    return pod(component, node).filter(Pod::ready).isPresent();
+  }
+
+  /** Whether the node's pod is ready and has the newest template. */
+  boolean isNewest(Component component, String node) {
+    String newest = wantedTemplates.getOrDefault(component, "");
+    return pod(component, node).filter(p -> p.ready() && p.template().equals(newest)).isPresent();
+  }
+
+  boolean proven(Component component, String node) {
+    return pod(component, node).filter(Pod::proven).isPresent();
+  }
+
+  boolean up(String node) {
+    Node seen = nodes.get(node);
+    return seen != null && seen.up();
+  }
+
+  /** Whether another node also has a virtual IP of this node. */
+  boolean contests(String node) {
+    return contested.values().stream().anyMatch(nodes -> nodes.contains(node));
+  }
+
+  /** Whether the node runs VRRP, or has an address that another node has as well. */
+  boolean atWork(String node) {
+    Node seen = nodes.get(node);
+    return contests(node) || (seen != null && seen.runsVrrp());
+  }
+
+  /** Whether the node reports that its keepalived runs exactly this configuration. */
+  public boolean runs(String node, String text) {
+    Node seen = nodes.get(node);
+    return seen != null && seen.vrrpHash().filter(ConfigHash.of(text)::equals).isPresent();
+  }
+
+  /** Whether the node's agent has no configuration, because it refuses the written one. */
+  boolean refusesToStart(String node) {
+    Node seen = nodes.get(node);
+    return seen != null && seen.heard() && !seen.runsVrrp() && !seen.refused().isEmpty();
+  }
+
+  boolean heard(String node) {
+    Node seen = nodes.get(node);
+    return seen != null && seen.heard();
+  }
+
+  /**
+   * Whether the node could hold an address now. It needs keepalived and at least one working load
+   * balancer.
+   */
+  boolean participates(String node) {
+    Node seen = nodes.get(node);
+    return seen != null
+        && seen.up()
+        && seen.able()
+        && ready(Component.VIP, node)
+        && (ready(Component.LB_A, node) || ready(Component.LB_B, node));
+  }
+}

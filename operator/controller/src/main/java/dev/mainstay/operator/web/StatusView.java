@@ -1,0 +1,244 @@
+package dev.mainstay.operator.web;
+
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.MemberStatus;
+import dev.mainstay.operator.endpoint.report.EndpointPage;
+import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
+import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the browser shows, in the order of the page. Pure.
+ *
+ * @param seenFrom sentence with the node of this replica and the time
+ * @param nodes every control-plane node that is known, by name
+ * @param mayGoDown which nodes may be taken down now, and why not the others
+ * @param moves newest first
+ * @param text the whole page for terminals, which has all details
+ */
+public record StatusView(
+    String seenFrom,
+    List<Address> addresses,
+    List<Node> nodes,
+    String mayGoDown,
+    List<Etcd> etcd,
+    List<TimelineEntry> moves,
+    String text) {
+
+  /** How a value is marked, besides its text. */
+  public enum Mark {
+    GOOD,
+    BAD,
+    UNKNOWN;
+
+    /** Class in the style sheet. */
+    public String style() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    static Mark of(boolean good) {
+      return good ? GOOD : BAD;
+    }
+  }
+
+  /** A short text and whether it is good news. */
+  public record Fact(String text, Mark mark) {
+    static final Fact UNKNOWN = new Fact("not known", Mark.UNKNOWN);
+  }
+
+  /** One virtual IP; {@code remarks}: its problems. */
+  public record Address(String address, String endpoint, Fact answer, List<String> remarks) {}
+
+  /**
+   * One control-plane node.
+   *
+   * @param holds virtual IPs that it has
+   * @param role whether it could take them over
+   * @param mayGoDown answer to "may I take it down now?"
+   */
+  public record Node(
+      String name,
+      List<String> holds,
+      Fact role,
+      Fact loadBalancers,
+      Fact apiServer,
+      Fact etcd,
+      Fact mayGoDown) {}
+
+  /**
+   * One etcd.
+   *
+   * @param tolerance how many more members may fail
+   * @param spacePlan the way out of a full database; null while none is needed
+   */
+  public record Etcd(
+      String name, Fact state, String summary, Fact tolerance, @Nullable SpacePlan spacePlan) {}
+
+  /** {@code text}: the page for terminals. */
+  public static StatusView of(
+      String seenFrom,
+      List<EndpointReport> endpoints,
+      List<EtcdReport> topologies,
+      Instant now,
+      String text) {
+    TreeSet<String> names = new TreeSet<>();
+    endpoints.forEach(e -> e.nodes().forEach(node -> names.add(node.name())));
+    topologies.stream()
+        .flatMap(report -> members(report.status()))
+        .map(MemberStatus::node)
+        .filter(Objects::nonNull)
+        .forEach(names::add);
+    return new StatusView(
+        seenFrom,
+        endpoints.stream().flatMap(e -> addresses(e, now)).toList(),
+        names.stream().map(name -> node(name, endpoints, topologies)).toList(),
+        mayGoDown(topologies),
+        topologies.stream().map(StatusView::etcd).toList(),
+        TimelineEntry.all(endpoints),
+        text);
+  }
+
+  private static Stream<Address> addresses(EndpointReport endpoint, Instant now) {
+    return endpoint.addresses().stream()
+        .map(
+            a ->
+                new Address(
+                    a.address(),
+                    endpoint.endpoint(),
+                    new Fact(
+                        EndpointPage.answer(a, now),
+                        EndpointReport.isStale(a.askedAt(), now)
+                            ? Mark.UNKNOWN
+                            : Mark.of(a.answering())),
+                    EndpointPage.remarks(a, endpoint.nodes())));
+  }
+
+  private static Node node(
+      String name, List<EndpointReport> endpoints, List<EtcdReport> topologies) {
+    List<NodeReport> reports =
+        endpoints.stream()
+            .flatMap(e -> e.nodes().stream())
+            .filter(node -> node.name().equals(name))
+            .flatMap(node -> Stream.ofNullable(node.report()))
+            .toList();
+    List<String> holds = reports.stream().flatMap(report -> report.held().stream()).toList();
+    boolean fit = reports.stream().allMatch(NodeReport::mayHold);
+    long working = reports.stream().mapToLong(NodeReport::healthyLoadBalancers).sum();
+    long balancers = reports.stream().mapToLong(report -> report.loadBalancers().size()).sum();
+    return new Node(
+        name,
+        holds,
+        reports.isEmpty()
+            ? new Fact("silent", Mark.UNKNOWN)
+            : !holds.isEmpty()
+                ? new Fact("holder", Mark.GOOD)
+                : new Fact(fit ? "can take over" : "cannot take over", Mark.of(fit)),
+        reports.isEmpty()
+            ? Fact.UNKNOWN
+            : new Fact(working + " of " + balancers + " work", Mark.of(working == balancers)),
+        apiServer(name, endpoints),
+        member(name, topologies),
+        mayGoDown(name, topologies));
+  }
+
+  private static Fact member(String node, List<EtcdReport> topologies) {
+    boolean allKnown = topologies.stream().allMatch(t -> t.status().members() != null);
+    return topologies.stream()
+        .flatMap(t -> members(t.status()))
+        .filter(member -> node.equals(member.node()))
+        .map(StatusView::member)
+        .max(Comparator.comparing(Fact::mark)) // what is bad comes last
+        .orElse(allKnown ? new Fact("none", Mark.UNKNOWN) : Fact.UNKNOWN);
+  }
+
+  /**
+   * Every etcd that has a member on the node has to allow it. Without a known member, every etcd
+   * has to.
+   */
+  private static Fact mayGoDown(String node, List<EtcdReport> topologies) {
+    List<EtcdTopologyStatus> all = topologies.stream().map(EtcdReport::status).toList();
+    List<EtcdTopologyStatus> here =
+        all.stream()
+            .filter(status -> members(status).anyMatch(member -> node.equals(member.node())))
+            .toList();
+    List<Boolean> answers =
+        (here.isEmpty() ? all : here)
+            .stream()
+                .flatMap(status -> Stream.ofNullable(status.disruption()))
+                .map(disruption -> disruption.nodes().contains(node))
+                .toList();
+    if (answers.isEmpty() || answers.size() < here.size()) {
+      return Fact.UNKNOWN;
+    }
+    boolean safe = !answers.contains(false);
+    return new Fact(safe ? "yes" : "no", Mark.of(safe));
+  }
+
+  private static String mayGoDown(List<EtcdReport> topologies) {
+    String known =
+        topologies.stream()
+            .filter(report -> report.status().disruption() != null)
+            .map(
+                report ->
+                    (topologies.size() > 1 ? "EtcdTopology " + report.topology() + ": " : "")
+                        + Objects.requireNonNull(report.status().disruption()).message())
+            .collect(Collectors.joining(" "));
+    return known.isEmpty() ? "Which nodes may be taken down is not known." : known;
+  }
+
+  /** According to the node that reaches most API servers. Only selected nodes are checked. */
+  private static Fact apiServer(String name, List<EndpointReport> endpoints) {
+    return endpoints.stream()
+        .filter(e -> e.nodes().stream().anyMatch(node -> node.name().equals(name)))
+        .flatMap(e -> e.nodes().stream())
+        .flatMap(node -> Stream.ofNullable(node.report()))
+        .filter(report -> report.backendsUp() > 0 || !report.backendsDown().isEmpty())
+        .max(Comparator.comparingInt(NodeReport::backendsUp))
+        .map(
+            report ->
+                report.backendsDown().contains(name)
+                    ? new Fact("down", Mark.BAD)
+                    : new Fact("answers", Mark.GOOD))
+        .orElse(Fact.UNKNOWN);
+  }
+
+  private static Fact member(MemberStatus member) {
+    boolean healthy =
+        member.health() == MemberStatus.Health.Participating
+            || member.health() == MemberStatus.Health.Replicating;
+    return !healthy
+        ? new Fact(member.health().name(), Mark.BAD)
+        : new Fact(member.role() == MemberStatus.Role.Leader ? "leads" : "takes part", Mark.GOOD);
+  }
+
+  private static Etcd etcd(EtcdReport report) {
+    EtcdTopologyStatus status = report.status();
+    State state = Objects.requireNonNullElse(status.state(), State.Unknown);
+    Integer tolerance = status.quorum() == null ? null : status.quorum().faultToleranceNow();
+    return new Etcd(
+        report.topology().isEmpty() ? "etcd" : report.topology(),
+        new Fact(
+            state.name(), state == State.Unknown ? Mark.UNKNOWN : Mark.of(state == State.Healthy)),
+        Objects.requireNonNullElse(status.summary(), "")
+            + (report.stale() ? " This observation is too old." : ""),
+        tolerance == null
+            ? Fact.UNKNOWN
+            : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
+        report.spacePlan());
+  }
+
+  private static Stream<MemberStatus> members(EtcdTopologyStatus status) {
+    return Stream.ofNullable(status.members()).flatMap(List::stream);
+  }
+}

@@ -1,0 +1,337 @@
+package dev.mainstay.operator.endpoint;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.FormerOwners;
+import dev.mainstay.operator.endpoint.facts.Holders;
+import dev.mainstay.operator.endpoint.facts.Shrink;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PortCheck;
+import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.Leftovers;
+import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Verdict;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds an {@link Snapshot} of endpoint {@code main}. A test sets only what matters to it.
+ * Everything else has the value that it has in a healthy cluster.
+ */
+public final class SnapshotBuilder {
+  public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+  private final ControlPlaneEndpoint endpoint = new ControlPlaneEndpoint();
+  private final Map<String, Node> nodes = new TreeMap<>();
+  private final List<Node> others = new ArrayList<>();
+  private final Map<String, NodeSight> sights = new TreeMap<>();
+  private final Map<String, AddressView> answers = new TreeMap<>();
+  private final List<Other> older = new ArrayList<>();
+  private final List<Pod> pods = new ArrayList<>();
+  private final Map<String, ConfigMap> configMaps = new TreeMap<>();
+  private final Map<Component, DaemonSet> daemonSets = new TreeMap<>();
+  private final Map<String, String> written = new TreeMap<>();
+  private final Map<String, String> leases = new TreeMap<>();
+  private PortCheck.Result clientPort = PortCheck.Result.OPEN;
+  private List<Transition> moves = List.of();
+  private List<String> serviceRanges = List.of();
+  private List<Snapshot.NamedServer> servers = List.of();
+  private Layout layout = Layout.KUBEADM;
+  private Set<String> served = Set.of();
+  private DataPlanes planes = DataPlanes.NONE;
+  private Set<String> missing = Set.of();
+  private Allocation allocation = new Allocation(0, Map.of());
+  private Leftovers leftovers = new Leftovers("mainstay-system", Map.of());
+  private FormerOwners former = FormerOwners.NONE;
+  private Surroundings.Findings surroundings = Surroundings.Findings.NONE;
+
+  public SnapshotBuilder(ControlPlaneEndpointSpec spec) {
+    endpoint.setMetadata(new ObjectMetaBuilder().withName("main").withGeneration(1L).build());
+    endpoint.setSpec(spec);
+  }
+
+  public SnapshotBuilder status(@Nullable ControlPlaneEndpointStatus before) {
+    endpoint.setStatus(before);
+    return this;
+  }
+
+  /** Selected nodes that are Ready, with what their agents reported. */
+  public SnapshotBuilder nodes(List<NodeFacts> all) {
+    for (NodeFacts facts : all) {
+      node(facts.name(), facts.address(), facts.cordoned());
+      facts
+          .agent()
+          .ifPresent(
+              agent ->
+                  report(
+                      facts.name(),
+                      new NodeReport(
+                          facts.name(),
+                          List.of(),
+                          null,
+                          Map.of(),
+                          agent.interfaces().stream()
+                              .map(nic -> new NodeReport.Nic(nic.name(), null, nic.addresses()))
+                              .toList(),
+                          agent.listening(),
+                          false,
+                          null)));
+    }
+    return this;
+  }
+
+  /** A selected node that is Ready; its agent is silent until {@link #report} says otherwise. */
+  public SnapshotBuilder node(String name, @Nullable String address, boolean cordoned) {
+    List<String> addresses = address == null ? List.of() : List.of(address);
+    nodes.put(
+        name,
+        new Node(
+            name, Map.of(), Optional.ofNullable(address), addresses, List.of(), cordoned, true));
+    return this;
+  }
+
+  /** A node that is not selected. */
+  public SnapshotBuilder otherNode(String name, List<String> addresses, List<String> podRanges) {
+    others.add(new Node(name, Map.of(), Optional.empty(), addresses, podRanges, false, true));
+    return this;
+  }
+
+  /** The same with an InternalIP. */
+  public SnapshotBuilder otherNode(String name, String address) {
+    others.add(
+        new Node(name, Map.of(), Optional.of(address), List.of(address), List.of(), false, true));
+    return this;
+  }
+
+  public SnapshotBuilder report(String node, NodeReport report) {
+    return sight(new NodeSight(node, report, NOW, 0));
+  }
+
+  public SnapshotBuilder sight(NodeSight sight) {
+    sights.put(sight.node(), sight);
+    return this;
+  }
+
+  public SnapshotBuilder answer(String virtualIp, AddressView answer) {
+    answers.put(virtualIp, answer);
+    return this;
+  }
+
+  /** What a replica on another node than the holder finds on the clients' port. */
+  public SnapshotBuilder clientPort(PortCheck.Result found) {
+    clientPort = found;
+    return this;
+  }
+
+  public SnapshotBuilder older(String name, ControlPlaneEndpointSpec spec) {
+    older.add(new Other(name, spec));
+    return this;
+  }
+
+  public SnapshotBuilder serviceRanges(String... ranges) {
+    serviceRanges = List.of(ranges);
+    return this;
+  }
+
+  /** Whose certificates for etcd the replica has found. */
+  public SnapshotBuilder layout(Layout found) {
+    layout = found;
+    return this;
+  }
+
+  /** API servers that the cluster's own ConfigMaps name. */
+  public SnapshotBuilder servers(Snapshot.NamedServer... named) {
+    servers = List.of(named);
+    return this;
+  }
+
+  /** Virtual IPs that the endpoint serves already. */
+  public SnapshotBuilder served(String... virtualIps) {
+    served = Set.of(virtualIps);
+    return this;
+  }
+
+  public SnapshotBuilder planes(DataPlanes running) {
+    planes = running;
+    return this;
+  }
+
+  public SnapshotBuilder annotation(String key, String value) {
+    endpoint.getMetadata().getAnnotations().put(key, value);
+    return this;
+  }
+
+  /** A node that is Ready, and selected if the spec matches these labels. */
+  public SnapshotBuilder labelled(String name, Map<String, String> labels) {
+    var node = new Node(name, labels, Optional.empty(), List.of(), List.of(), false, true);
+    if (node.matches(endpoint.getSpec().nodeLabels())) {
+      nodes.put(name, node);
+    } else {
+      others.add(node);
+    }
+    return this;
+  }
+
+  /** Nodes on which the endpoint has a load balancer. */
+  public SnapshotBuilder balanced(String... names) {
+    for (String node : names) {
+      pods.add(
+          new PodBuilder()
+              .withNewMetadata()
+              .withName("lb-a-" + node)
+              .withLabels(Labels.operand("main", Component.LB_A.text()))
+              .endMetadata()
+              .withNewSpec()
+              .withNodeName(node)
+              .endSpec()
+              .build());
+    }
+    return this;
+  }
+
+  /** A pod that runs this configuration. */
+  public SnapshotBuilder running(String name, String text) {
+    configMaps.put(
+        name,
+        new ConfigMapBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .endMetadata()
+            .withData(Map.of("text", text))
+            .build());
+    pods.add(
+        new PodBuilder()
+            .withNewMetadata()
+            .withName("pod-" + name)
+            .withLabels(Labels.operand("main", Component.LB_A.text()))
+            .endMetadata()
+            .withNewSpec()
+            .addNewVolume()
+            .withNewConfigMap()
+            .withName(name)
+            .endConfigMap()
+            .endVolume()
+            .endSpec()
+            .build());
+    return this;
+  }
+
+  public SnapshotBuilder daemonSet(Component component, DaemonSet set) {
+    daemonSets.put(component, set);
+    return this;
+  }
+
+  public SnapshotBuilder pod(Pod pod) {
+    pods.add(pod);
+    return this;
+  }
+
+  /** The configuration that the ConfigMap has for a node. */
+  public SnapshotBuilder written(String node, String text) {
+    written.put(node, text);
+    return this;
+  }
+
+  /** The node that has the Lease of a virtual IP. */
+  public SnapshotBuilder lease(String virtualIp, String node) {
+    leases.put(virtualIp, node);
+    return this;
+  }
+
+  public SnapshotBuilder moves(Transition... seen) {
+    moves = List.of(seen);
+    return this;
+  }
+
+  /** Nodes that the list lacks although the API server did not confirm that they are gone. */
+  public SnapshotBuilder missing(Collection<String> names) {
+    missing = Set.copyOf(names);
+    return this;
+  }
+
+  public SnapshotBuilder allocation(Allocation given) {
+    allocation = given;
+    return this;
+  }
+
+  public SnapshotBuilder leftovers(Leftovers left) {
+    leftovers = left;
+    return this;
+  }
+
+  public SnapshotBuilder former(FormerOwners owners) {
+    former = owners;
+    return this;
+  }
+
+  public SnapshotBuilder surroundings(Surroundings.Findings found) {
+    surroundings = found;
+    return this;
+  }
+
+  public Snapshot build() {
+    Map<String, PortCheck> ports = new TreeMap<>();
+    endpoint
+        .getSpec()
+        .addresses()
+        .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
+    var view = new EndpointView(answers, sights, List.of(), ports);
+    List<String> addresses =
+        endpoint.getSpec().routed() ? List.of() : endpoint.getSpec().addresses();
+    return new Snapshot(
+        endpoint,
+        NOW,
+        nodes,
+        new Snapshot.Cluster(
+            Stream.concat(nodes.values().stream(), others.stream()).toList(),
+            6443,
+            serviceRanges,
+            older,
+            servers,
+            layout),
+        daemonSets,
+        pods,
+        Map.of(),
+        configMaps,
+        written,
+        served,
+        planes,
+        allocation,
+        new Verdict.Allow(),
+        Set.of(),
+        leftovers,
+        new Shrink(Set.of(), missing, new Verdict.Allow()),
+        view,
+        Holders.of(addresses, nodes.keySet(), view, NOW, "observer", Map.of(), leases),
+        moves,
+        former,
+        surroundings);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.mainstay.operator.endpoint.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests which virtual IPs count as served. A recreated endpoint keeps using the data plane that
+ * still runs.
+ */
+class GathererTest {
+  private static final String VIP = "192.0.2.100";
+
+  @ParameterizedTest
+  @CsvSource({
+    "# nothing of it, false",
+    "# mainstay instance address=192.0.2.100/32 interface=eth0, true",
+    "# mainstay instance address=192.0.2.10/32 interface=eth0, false",
+  })
+  void addressInWrittenConfigurationIsServed(String written, boolean served) {
+    assertThat(
+            Gatherer.served(List.of(VIP), List.of(written + "\n"), List.of(), EndpointView.NOTHING))
+        .isEqualTo(served ? Set.of(VIP) : Set.of());
+  }
+
+  @Test
+  void addressThatAnAgentReportsIsServedAlsoWithoutConfigMap() {
+    // Given
+    var report =
+        new NodeReport(
+            "cp-1",
+            List.of(new Vrrp(VIP, "eth0", "BACKUP", null, false)),
+            null,
+            Map.of(),
+            List.of(),
+            List.of(),
+            false,
+            null);
+    var view =
+        new EndpointView(
+            Map.of(), Map.of("cp-1", new NodeSight("cp-1", report, Instant.EPOCH, 9)), List.of());
+
+    // Then
+    assertThat(Gatherer.served(List.of(VIP), List.of(), List.of(), view)).containsExactly(VIP);
+  }
+
+  @ParameterizedTest(
+      name = "the older endpoint serves the address {0}, the younger one {1}: {2} wins")
+  @CsvSource({
+    "false, false, older",
+    "true, false, older",
+    "false, true, younger",
+    "true, true, older",
+  })
+  void endpointThatServesAddressKeepsIt(boolean older, boolean younger, String winner) {
+    // Given
+    ControlPlaneEndpoint first = endpoint("older", "2026-01-01T00:00:00Z");
+    ControlPlaneEndpoint second = endpoint("younger", "2026-01-02T00:00:00Z");
+    BiPredicate<ControlPlaneEndpoint, String> serves =
+        (e, a) -> e.getMetadata().getName().equals("older") ? older : younger;
+
+    // Then
+    assertThat(Precedence.comesFirst(first, second, serves)).isEqualTo(winner.equals("older"));
+    assertThat(Precedence.comesFirst(second, first, serves)).isEqualTo(winner.equals("younger"));
+  }
+
+  private static ControlPlaneEndpoint endpoint(String name, String created) {
+    var endpoint = new ControlPlaneEndpoint();
+    endpoint.setMetadata(
+        new ObjectMetaBuilder().withName(name).withCreationTimestamp(created).build());
+    endpoint.setSpec(Specs.with(""));
+    return endpoint;
+  }
+
+  /** Another cluster on the same subnet may have a node with the same name. */
+  @Test
+  void answerWithKnownNodeNameDoesNotMakeAddressServed() {
+    // Given
+    var answer = new AddressView("cp-1", true, Instant.EPOCH, null);
+    var view = new EndpointView(Map.of(VIP, answer), Map.of(), List.of());
+
+    // Then
+    assertThat(Gatherer.served(List.of(VIP), List.of(), List.of(), view)).isEmpty();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.config.ConfigWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An address has a lifetime only where another node can take over, and something renews it. */
+class AddressLifetimeTest {
+  private static final Map<String, String> PROVIDERS =
+      Map.of(
+          "keepalived", "provider: HAProxyKeepalived",
+          "kube-vip", "provider: KubeVip",
+          "BGP", "provider: KubeVip, kubeVip: {bgp: {asn: 65000, peers: []}}");
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          PROVIDER,   NODES, KUBELET NEEDS IT, LIFETIME
+          keepalived, 3,     false,            seconds=12
+          keepalived, 2,     false,            seconds=12
+          keepalived, 1,     false,            ''
+          keepalived, 3,     true,             forever
+          kube-vip,   3,     false,            ''
+          BGP,        3,     false,            seconds=60
+          BGP,        1,     false,            ''
+          BGP,        3,     true,             forever
+          """)
+  void lifetimeFollowsFromThePlan(String provider, int nodes, boolean needed, String lifetime) {
+    // Given
+    List<Candidate> candidates =
+        IntStream.rangeClosed(1, nodes)
+            .mapToObj(i -> new Candidate("cp-" + i, "eth0", "192.0.2.1" + i, 255 - i, false))
+            .toList();
+    var plan =
+        new EndpointPlan(
+            "main",
+            Specs.with(PROVIDERS.get(provider)),
+            0,
+            List.of(),
+            List.of(new Instance("192.0.2.100", 51, candidates)),
+            new Allocation(0, Map.of()),
+            needed);
+    var file = new ConfigWriter();
+
+    // When
+    AddressLifetime.write(file, plan);
+
+    // Then
+    assertThat(file.text().replace("# mainstay lifetime", "").strip()).isEqualTo(lifetime);
+    assertThat(AddressLifetime.wasNeeded(List.of(file.text()))).isEqualTo(needed);
+  }
+}

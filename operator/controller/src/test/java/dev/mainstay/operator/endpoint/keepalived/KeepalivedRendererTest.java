@@ -1,0 +1,81 @@
+package dev.mainstay.operator.endpoint.keepalived;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.endpoint.plan.Timing;
+import dev.mainstay.operator.protocol.net.AddressText;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KeepalivedRendererTest {
+  @ParameterizedTest(name = "priority {0}, router id {1}, advertisements {2} ms, peer {3}")
+  @CsvSource({
+    "0,   51, 100, 192.0.2.12",
+    "255, 51, 100, 192.0.2.12",
+    "254,  0, 100, 192.0.2.12",
+    "254, 51,   5, 192.0.2.12",
+    "254, 51, 105, 192.0.2.12",
+    "254, 51, 100, 192.0.2.11",
+    "254, 51, 100, 2001:db8::12",
+  })
+  void refusesValuesThatKeepalivedWouldChangeOrMisread(
+      int priority, int routerId, int millis, String peer) {
+    // Given
+    EndpointPlan plan =
+        plan(
+            routerId,
+            new Candidate("cp-1", "eth0", "192.0.2.11", priority, false),
+            new Candidate("cp-2", "eth0", peer, 170, false));
+
+    // When and Then
+    assertThatThrownBy(() -> KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(millis)))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void omitsLabelThatDoesNotFitAfterInterfaceName() {
+    // Given
+    EndpointPlan plan =
+        plan(51, new Candidate("cp-1", "enx001122334455", "192.0.2.11", 254, false));
+
+    // When
+    String text = KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(100));
+
+    // Then
+    assertThat(text).contains("192.0.2.100/32 dev enx001122334455\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.1,                192.0.2.1",
+    "2001:db8:0:0:0:0:0:1,     2001:db8::1",
+    "2001:db8:0:1:1:1:1:1,     2001:db8:0:1:1:1:1:1",
+    "2001:0:0:1:0:0:0:1,       2001:0:0:1::1",
+    "2001:db8:0:0:1:0:0:1,     2001:db8::1:0:0:1",
+    "0:0:0:0:0:0:0:1,          ::1",
+    "2001:DB8:0:0:0:0:0:0,     2001:db8::",
+  })
+  void writesAddressesLikeTheKernelsTools(String address, String expected) {
+    assertThat(AddressText.of(InetAddress.ofLiteral(address))).isEqualTo(expected);
+  }
+
+  private static EndpointPlan plan(int routerId, Candidate... candidates) {
+    return new EndpointPlan(
+        "main",
+        Specs.with("port: 8443"),
+        0,
+        List.of(),
+        List.of(new Instance("192.0.2.100", routerId, List.of(candidates))),
+        new Allocation(0, Map.of()));
+  }
+}

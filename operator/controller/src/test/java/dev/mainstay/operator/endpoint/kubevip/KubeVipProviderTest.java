@@ -1,0 +1,262 @@
+package dev.mainstay.operator.endpoint.kubevip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
+import dev.mainstay.api.v1alpha1.KubeVip.Lease;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
+import dev.mainstay.operator.endpoint.dataplane.Workload;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
+import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.NodeFacts.AgentFacts;
+import dev.mainstay.operator.endpoint.plan.NodeFacts.Nic;
+import dev.mainstay.operator.endpoint.rollout.RolloutState;
+import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.testing.Golden;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** What runs when kube-vip moves the virtual IPs. */
+class KubeVipProviderTest {
+  static final ChildSettings SETTINGS =
+      new ChildSettings(
+          "main",
+          "mainstay-system",
+          0,
+          "mainstay/mainstay:dev",
+          "mainstay/mainstay:dev",
+          false,
+          8000,
+          Map.of(),
+          Set.of(),
+          "abcdef0123",
+          List.of(),
+          9430,
+          Layout.KUBEADM);
+
+  private final KubeVipProvider provider =
+      new KubeVipProvider("kube-vip:v1.2.1", new Lease(15, 10, 2));
+
+  @Test
+  void agentLearnsWhichNodesShareTheirClients() throws IOException {
+    // Given
+    EndpointPlan plan =
+        plan(
+            "virtualIPs: [{address: 192.0.2.100}]",
+            node("1", "eth0", "eth1"),
+            node("2", "eth0", "eth1"),
+            node("3", "eth0", "eth1"));
+
+    // When
+    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800);
+
+    // Then
+    Golden.of("children", "kube-vip-three-nodes").expect("cp-1.conf", texts.get("cp-1"));
+  }
+
+  @Test
+  void kubeVipRunsBesideNodeAgent() throws IOException {
+    // Given
+    Golden golden = Golden.of("children", "kube-vip");
+    EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", node("1", "eth0", "eth1"));
+
+    // When
+    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800);
+    Map<Component, Workload> workloads = provider.workloads(plan, texts, SETTINGS);
+
+    // Then
+    golden.expect("cp-1.conf", texts.get("cp-1"));
+    golden.expect(
+        "vip.yaml", Serialization.asYaml(Workload.of(NodeAgent.daemonSet(SETTINGS)).daemonSet()));
+    for (Map.Entry<Component, Workload> workload : workloads.entrySet()) {
+      golden.expect(
+          workload.getKey().text() + ".yaml",
+          Serialization.asYaml(workload.getValue().daemonSet()));
+    }
+    golden.expectNoOtherFiles();
+  }
+
+  @Test
+  void eachNetworkHasItsOwnLease() {
+    // Given
+    EndpointPlan plan =
+        plan(
+            "virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}, {address: 192.0.2.101}]",
+            node("1", "eth0", "eth1"),
+            node("2", "eth0", "eth1"));
+
+    // Then
+    assertThat(leases(plan, Map.of()))
+        .containsExactly(
+            "vip-0-eth0 mainstay-main-vip-0 192.0.2.100,192.0.2.101",
+            "vip-1-eth1 mainstay-main-vip-1 198.51.100.100");
+  }
+
+  @Test
+  void nodesWithOtherNamesOfTheInterfaceUseTheSameLease() {
+    // Given
+    EndpointPlan plan =
+        plan(
+            "virtualIPs: [{address: 192.0.2.100}]",
+            node("1", "eth0", "eth1"),
+            node("2", "Net_0", "eth1"));
+
+    // Then
+    assertThat(leases(plan, Map.of()))
+        .satisfiesExactly(
+            other -> assertThat(other).endsWith(" mainstay-main-vip-0 192.0.2.100"),
+            first -> assertThat(first).isEqualTo("vip-0-eth0 mainstay-main-vip-0 192.0.2.100"));
+  }
+
+  /** Otherwise a second node would get the addresses by the other Lease. */
+  @Test
+  void leaseKeepsItsNumberWhenAnotherNetworkIsRemoved() {
+    // Given
+    NodeFacts[] nodes = {node("1", "eth0", "eth1"), node("2", "eth0", "eth1")};
+    EndpointPlan before =
+        plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
+
+    // When
+    Map<String, String> written = NodeTexts.of(before, 1, Map.of(), Map.of(), 0);
+    EndpointPlan after = plan("virtualIPs: [{address: 198.51.100.100}]", nodes);
+
+    // Then
+    assertThat(leases(after, written))
+        .containsExactly("vip-1-eth1 mainstay-main-vip-1 198.51.100.100");
+  }
+
+  /** The node may have the Lease of the other network as well, and keeps that. */
+  @Test
+  void switchoverPassesOnlyLeaseOfItsAddress() {
+    // Given
+    NodeFacts[] nodes = {node("1", "eth0", "eth1"), node("2", "eth0", "eth1")};
+    EndpointPlan plan =
+        plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
+    Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), Map.of(), 0);
+    var run =
+        new SwitchoverRun(
+            "cp-2", List.of("cp-1"), List.of("198.51.100.100"), "Requested", "", null, null, null);
+
+    // When
+    Optional<Step> step = provider.release(state(texts, Group.nodes(plan, texts)), run);
+
+    // Then
+    assertThat(step)
+        .contains(
+            new Step.PassLeases(
+                Map.of("mainstay-main-vip-1", Map.of("cp-1", "vip-1-eth1 of cp-1")),
+                "cp-2",
+                15,
+                2));
+  }
+
+  private static RolloutState state(
+      Map<String, String> texts, Map<Component, Set<String>> holding) {
+    Map<String, RolloutState.Node> nodes = new TreeMap<>();
+    texts.forEach(
+        (node, text) ->
+            nodes.put(
+                node,
+                new RolloutState.Node(true, true, Optional.of(ConfigHash.of(text)), "", Set.of())));
+    List<RolloutState.Pod> pods =
+        holding.entrySet().stream()
+            .flatMap(
+                entry ->
+                    entry.getValue().stream()
+                        .map(
+                            node ->
+                                new RolloutState.Pod(
+                                    entry.getKey(),
+                                    node,
+                                    entry.getKey().text() + " of " + node,
+                                    "",
+                                    true,
+                                    true,
+                                    false,
+                                    "")))
+            .toList();
+    return new RolloutState(
+        "main",
+        Map.of(),
+        Map.of(),
+        Set.of(),
+        Map.of(),
+        pods,
+        nodes,
+        Set.of("cp-1"),
+        Set.of("cp-1"),
+        "",
+        Map.of(),
+        Map.of(),
+        "",
+        texts,
+        texts,
+        holding);
+  }
+
+  private List<String> leases(EndpointPlan plan, Map<String, String> written) {
+    Map<Component, Workload> all =
+        new TreeMap<>(
+            provider.workloads(plan, NodeTexts.of(plan, 2, written, Map.of(), 0), SETTINGS));
+    return all.entrySet().stream()
+        .map(
+            workload -> {
+              Map<String, String> env = environment(workload.getValue());
+              return "%s %s %s"
+                  .formatted(
+                      workload.getKey().text(),
+                      String.valueOf(env.get("vip_leasename")).replace("mainstay-system/", ""),
+                      env.get("address"));
+            })
+        .toList();
+  }
+
+  private static Map<String, String> environment(Workload workload) {
+    return workload
+        .daemonSet()
+        .getSpec()
+        .getTemplate()
+        .getSpec()
+        .getContainers()
+        .getFirst()
+        .getEnv()
+        .stream()
+        .filter(env -> env.getValue() != null)
+        .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
+  }
+
+  private static EndpointPlan plan(String fields, NodeFacts... nodes) {
+    return EndpointPlanner.plan(
+        "main",
+        Specs.of(fields + ", provider: KubeVip"),
+        List.of(nodes),
+        6443,
+        new Allocation(0, Map.of()),
+        List.of(),
+        List.of());
+  }
+
+  private static NodeFacts node(String i, String first, String second) {
+    var nics =
+        List.of(
+            new Nic(first, List.of("192.0.2.1" + i + "/24")),
+            new Nic(second, List.of("198.51.100.1" + i + "/24")));
+    return new NodeFacts(
+        "cp-" + i, "192.0.2.1" + i, false, Optional.of(new AgentFacts(nics, List.of())));
+  }
+}

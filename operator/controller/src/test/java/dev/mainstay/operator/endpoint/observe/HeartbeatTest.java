@@ -1,0 +1,94 @@
+package dev.mainstay.operator.endpoint.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HeartbeatTest {
+  private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
+  private static final NodeReport REPORT =
+      new NodeReport(
+          "cp-1",
+          List.of(new NodeReport.Vrrp("192.0.2.100", "eth0", "MASTER", null, true)),
+          null,
+          Map.of(),
+          List.of(),
+          List.of(),
+          false,
+          null);
+
+  /**
+   * Each word is one answer. It consists of the agent's time (a dash for none) and the second at
+   * which the answer arrived.
+   */
+  private static NodeSight after(String answers) {
+    var sight = new NodeSight("cp-1", null, null, 0);
+    Heartbeat agent = Heartbeat.NONE;
+    for (String answer : answers.split(" ", -1)) {
+      String time = answer.substring(0, 1);
+      Instant at = T0.plusSeconds(Long.parseLong(answer.substring(1)));
+      agent = agent.next(time.equals("-") ? null : time, at);
+      sight = sight.answered(REPORT, agent, at);
+    }
+    return sight;
+  }
+
+  @ParameterizedTest(name = "{0}: silent {1}")
+  @CsvSource({
+    "a0, false",
+    "a0 b1 c2 d3 e4 f5 g6, false",
+    "a0 a1 a2 a3 a4 a5 a6, false",
+    "a0 a1 a2 a3 a4 a5 a6 a7, true",
+    "a0 a8, false", // this replica was delayed
+    "a0 a8 a9, true",
+    "a0 a1 a2 a3 a4 a5 a6 a7 b8, false",
+    "a0 b5 b6 b7, false",
+    "z0 a8 b9, false", // a clock that was set back also gives a new time
+    "-0 -3 -6 -9, false" // an agent that does not say
+  })
+  void agentIsSilentAfterSevenSecondsWithoutNewReport(String answers, boolean silent) {
+    // Given
+    Instant now = T0.plusSeconds(Long.parseLong(answers.substring(answers.lastIndexOf(' ') + 2)));
+
+    // When
+    NodeSight sight = after(answers);
+
+    // Then
+    assertThat(sight.fresh(now).isEmpty()).isEqualTo(silent);
+    assertThat(sight.failures() > 0).isEqualTo(silent);
+  }
+
+  @Test
+  void lastReportOfSilentAgentDoesNotNameHolder() {
+    // Given
+    var heard =
+        new EndpointView(Map.of(), Map.of("cp-1", after("a0 a1 a2 a3 a4 a5 a6")), List.of());
+    var silent =
+        new EndpointView(Map.of(), Map.of("cp-1", after("a0 a1 a2 a3 a4 a5 a6 a7")), List.of());
+
+    // Then
+    assertThat(heard.holders(T0.plusSeconds(6)).claims()).containsKey("192.0.2.100");
+    assertThat(silent.holders(T0.plusSeconds(7))).isEqualTo(HolderSight.NOTHING);
+  }
+
+  @Test
+  void silenceOfAgentIsReportedWithItsStart() {
+    // Given
+    NodeSight before = after("a0 a1 a2 a3 a4 a5 a6");
+
+    // When
+    NodeSight now = after("a0 a1 a2 a3 a4 a5 a6 a7");
+
+    // Then
+    assertThat(now.differsFrom(before)).isTrue();
+    assertThat(now.seen()).isEqualTo(T0);
+    assertThat(after("a0 a1 a2 a3 a4 a5 a6 a7 b8").differsFrom(now)).isTrue();
+  }
+}

@@ -1,0 +1,94 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the answers of cp-1, cp-2 and cp-3 to the two load balancers of a node mean. */
+class BackendHealthTest {
+  private static final List<String> NODES = List.of("cp-1", "cp-2", "cp-3");
+
+  @ParameterizedTest(name = "{0} and {1}: {3}")
+  @CsvSource(
+      textBlock =
+          """
+          # LB-A,      LB-B,        STATUS,  REASON,                 MESSAGE
+          200 200 200, 200 200 200, TRUE,    ALL_ANSWER,             Every API server
+          401 401 401, 401 401 401, UNKNOWN, ANONYMOUS_ACCESS_OFF,   Secret mainstay-health-check
+          200 401 200, 200 401 200, UNKNOWN, ANONYMOUS_ACCESS_OFF,   servers of cp-2 answer 401
+          401 200 200, 200 200 200, TRUE,    ALL_ANSWER,             Every API server
+          401 200 200, stopped,     UNKNOWN, ANONYMOUS_ACCESS_OFF,   readiness is unknown
+          401 401 500, 401 401 500, FALSE,   SOME_DO_NOT_ANSWER,     not cp-3
+          200 403 200, 200 403 200, FALSE,   HEALTH_CHECK_FORBIDDEN, servers of cp-2 answer 403
+          403 403 403, 403 403 403, FALSE,   HEALTH_CHECK_FORBIDDEN, spec.healthCheck.path
+          200 403 500, 200 403 500, FALSE,   SOME_DO_NOT_ANSWER,     1 of 3
+          """)
+  void refusedCheckIsToldFromFailingServer(
+      String a, String b, Truth truth, EndpointReason reason, String message) {
+    // When
+    Line line = health(report(a, b));
+
+    // Then
+    assertThat(line).extracting(Line::truth, Line::reason).containsExactly(truth, reason);
+    assertThat(line.message()).contains(message);
+  }
+
+  @Test
+  void excludedServerIsToldFromFailingServer() {
+    // When
+    Line line = health(report("200 200 500", "200 200 500").withExcluded(List.of("cp-3")));
+
+    // Then
+    assertThat(line.reason()).isEqualTo(EndpointReason.OTHER_CLUSTER);
+    assertThat(line.message()).contains("member of cp-3", "Service kubernetes");
+  }
+
+  private static NodeReport report(String a, String b) {
+    var pair = Map.of("a", loadBalancer(a), "b", loadBalancer(b));
+    return new NodeReport("cp-1", null, null, pair, null, null, false, null);
+  }
+
+  private static Line health(NodeReport report) {
+    var spec = Specs.with("");
+    var seen = new SnapshotBuilder(spec);
+    NODES.forEach(node -> seen.node(node, "192.0.2.1", false));
+    seen.report("cp-1", report);
+    List<Backend> backends = NODES.stream().map(n -> new Backend(n, "192.0.2.1", 6443)).toList();
+    var plan = new EndpointPlan("main", spec, 0, backends, List.of(), new Allocation(0, Map.of()));
+    return BackendHealth.of(seen.build(), plan);
+  }
+
+  private static LoadBalancer loadBalancer(String answers) {
+    if (answers.equals("stopped")) {
+      return new LoadBalancer(false, 0, "", null, Map.of(), List.of());
+    }
+    Map<String, Integer> codes = new TreeMap<>();
+    List<String> down = new ArrayList<>();
+    for (int i = 0; i < NODES.size(); i++) {
+      int code = Integer.parseInt(answers.split(" ", -1)[i]);
+      if (code != 200) {
+        codes.put(NODES.get(i), code);
+      }
+      if (code != 200 && code != 401) {
+        down.add(NODES.get(i));
+      }
+    }
+    return new LoadBalancer(true, NODES.size() - down.size(), "h", true, codes, down);
+  }
+}

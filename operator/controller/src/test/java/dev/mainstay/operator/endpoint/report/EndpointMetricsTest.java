@@ -1,0 +1,127 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointTargets;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.Fetcher;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EndpointMetricsTest {
+  /** The list of moves is limited to 100 entries, so a counter derived from it would stop there. */
+  @Test
+  void moveCounterGrowsBeyondLengthOfHistory() throws IOException {
+    // Given
+    var registry = new SimpleMeterRegistry();
+    var answers = new AtomicInteger();
+    HttpServer address =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    address.createContext(
+        "/whoami",
+        exchange -> {
+          byte[] holder = ("cp-" + answers.incrementAndGet() % 2).getBytes(UTF_8);
+          exchange.sendResponseHeaders(200, holder.length);
+          exchange.getResponseBody().write(holder);
+          exchange.close();
+        });
+    address.start();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var observer =
+            new EndpointObserver(
+                "cp-1",
+                threads,
+                new Fetcher(new ObjectMapper(), () -> "", System::nanoTime),
+                Clock.systemUTC(),
+                System::nanoTime)) {
+      var metrics = new EndpointMetrics(observer, e -> Map.of(), Clock.systemUTC(), registry);
+
+      // When
+      int port = address.getAddress().getPort();
+      observer.watch(
+          List.of(
+              new EndpointTargets(
+                  "main", List.of("127.0.0.1"), port, port, Map.of(), Map.of(), 0)));
+
+      // Then
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () -> {
+                metrics.refresh();
+                assertThat(registry.get("mainstay.endpoint.moves").counter().count())
+                    .isGreaterThan(100);
+              });
+      assertThat(registry.get("mainstay.endpoint.interruptions").counter()).isNotNull();
+    } finally {
+      address.stop(0);
+    }
+  }
+
+  @ParameterizedTest(name = "answered: {0}, {1} s ago: {2}")
+  @CsvSource({"true, 1, 1", "false, 1, 0", "true, 6, NaN", "false, 6, NaN"})
+  void oldAnswerIsNotKnown(boolean answered, int seconds, Double value) {
+    // Given
+    var seen = new EndpointView.AddressView("cp-1", answered, Instant.EPOCH, null);
+
+    // Then
+    assertThat(EndpointMetrics.answering(seen, Instant.ofEpochSecond(seconds))).isEqualTo(value);
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          NODES,       HOLDERS
+          '',          NaN
+          '- -',       0
+          'V -',       1
+          'V V',       2
+          'o -',       0
+          '? -',       0
+          '? ?',       NaN
+          """)
+  void holdersAreCountedFromFreshReports(String nodes, double holders) {
+    // Given: V: the node has the address, o: it has another one, -: it has none, ?: it no longer
+    // answers
+    Map<String, NodeSight> sights = new HashMap<>();
+    for (String node : nodes.isEmpty() ? new String[0] : nodes.split(" ", -1)) {
+      String name = "cp-" + (sights.size() + 1);
+      String address = node.equals("o") ? "192.0.2.11" : "192.0.2.10";
+      boolean present = !node.equals("-");
+      var vrrp = new NodeReport.Vrrp(address, "eth0", "MASTER", null, present);
+      var report =
+          new NodeReport(name, List.of(vrrp), null, Map.of(), List.of(), List.of(), false, null);
+      int failures = node.equals("?") ? 1 : 0;
+      sights.put(name, new NodeSight(name, report, Instant.EPOCH, failures));
+    }
+
+    // When
+    double seen =
+        EndpointMetrics.holders(new EndpointView(Map.of(), sights, List.of()), "192.0.2.10");
+
+    // Then
+    assertThat(seen).isEqualTo(Double.valueOf(holders)); // boxed: NaN equals NaN
+  }
+}

@@ -1,0 +1,202 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointTargets;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.Fetcher;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FaultToleranceTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+  private static final String ADDRESS = "192.0.2.100";
+
+  /**
+   * Each node is written as its VRRP state, the number of healthy load balancers and the number of
+   * backends that it reaches.
+   */
+  @ParameterizedTest(name = "{0}, losing cp-{1}: {2}")
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          NODES,                      LOST, SURVIVES
+          MASTER23 BACKUP23 BACKUP23, 1,    TRUE
+          MASTER23 BACKUP23 BACKUP23, 2,    TRUE
+          MASTER22 BACKUP12 silent,   1,    TRUE
+          MASTER22 BACKUP12 silent,   3,    TRUE
+          MASTER22 BACKUP02 silent,   1,    UNKNOWN
+          MASTER22 BACKUP02 FAULT22,  1,    FALSE
+          MASTER22 BACKUP02 FAULT22,  2,    TRUE
+          MASTER21 BACKUP21 BACKUP21, 1,    FALSE
+          MASTER21,                   1,    FALSE
+          MASTER22 silent,            1,    UNKNOWN
+          silent silent silent,       1,    UNKNOWN
+          MASTER23 BACKUP23 BACKUP23, 9,    TRUE
+          """)
+  void addressSurvivesIfAnotherNodeCanHoldItAndReachesAnApiServer(
+      String nodes, int lost, Truth survives) {
+    // Given
+    Map<String, NodeSight> sights = new HashMap<>();
+    String[] all = nodes.split(" ", -1);
+    for (int i = 0; i < all.length; i++) {
+      String node = "cp-" + (i + 1);
+      sights.put(node, sight(node, all[i]));
+    }
+
+    // When
+    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, Set.of(), NOW);
+
+    // Then
+    assertThat(outlook.survives()).isEqualTo(survives);
+    assertThat(outlook.message().isEmpty()).isEqualTo(survives == Truth.TRUE);
+  }
+
+  /**
+   * All three nodes are ready, but only cp-2 runs the second address. The endpoint's condition and
+   * the node's disruption must both reflect that.
+   */
+  @ParameterizedTest(name = "losing {0}: {1}")
+  @CsvSource({"cp-1, TRUE", "cp-2, FALSE", "cp-3, TRUE"})
+  void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, Truth survives) {
+    // Given
+    String second = "198.51.100.100";
+    Map<String, NodeSight> sights = new HashMap<>();
+    sights.put("cp-1", sight("cp-1", "MASTER23"));
+    sights.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
+    sights.put("cp-3", sight("cp-3", "BACKUP23"));
+
+    // When
+    Truth disruption =
+        FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, Set.of(), NOW)
+            .survives();
+    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
+
+    // Then
+    assertThat(disruption).isEqualTo(survives);
+    assertThat(condition.truth()).isEqualTo(Truth.FALSE);
+    assertThat(condition.message()).contains("cp-2 may not fail now");
+  }
+
+  @ParameterizedTest(name = "losing {0}: {1}")
+  @CsvSource({"cp-1, FALSE", "cp-2, TRUE"})
+  void cordonedNodeIsNoSuccessor(String lost, Truth survives) {
+    // Given
+    Map<String, NodeSight> sights =
+        Map.of("cp-1", sight("cp-1", "MASTER22"), "cp-2", sight("cp-2", "BACKUP22"));
+
+    // When
+    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), lost, Set.of("cp-2"), NOW);
+
+    // Then
+    assertThat(outlook.survives()).isEqualTo(survives);
+  }
+
+  /** For example, somebody added an address of another network, and the resource refuses it. */
+  @Test
+  void addressThatNoNodeRunsKeepsNoNodeFromFailing() {
+    // Given
+    String refused = "203.0.113.100";
+    Map<String, NodeSight> sights = new HashMap<>();
+    List.of("cp-1", "cp-2", "cp-3").forEach(node -> sights.put(node, sight(node, "BACKUP23")));
+
+    // When
+    Truth disruption =
+        FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", Set.of(), NOW)
+            .survives();
+    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
+
+    // Then
+    assertThat(disruption).isEqualTo(Truth.TRUE);
+    assertThat(condition.truth()).isEqualTo(Truth.TRUE);
+  }
+
+  @Test
+  void listsNodesOfAllEndpoints() {
+    // Given
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var observer =
+            new EndpointObserver(
+                "cp-1",
+                threads,
+                new Fetcher(new ObjectMapper(), () -> "", System::nanoTime),
+                Clock.systemUTC(),
+                System::nanoTime)) {
+      observer.watch(List.of(targets("main", "cp-1", "cp-2"), targets("edge", "cp-2", "lb-1")));
+
+      // When
+      Set<String> nodes = new FaultTolerance(observer, Clock.systemUTC()).nodes();
+
+      // Then
+      assertThat(nodes).containsExactlyInAnyOrder("cp-1", "cp-2", "lb-1");
+    }
+  }
+
+  private static EndpointTargets targets(String endpoint, String... nodes) {
+    Map<String, String> addresses = new HashMap<>();
+    Stream.of(nodes).forEach(node -> addresses.put(node, "127.0.0.1"));
+    return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0);
+  }
+
+  private static EndpointView view(Map<String, NodeSight> sights, String... addresses) {
+    Map<String, AddressView> seen = new HashMap<>();
+    Stream.of(addresses).forEach(a -> seen.put(a, new AddressView(null, false, null, null)));
+    return new EndpointView(seen, sights, List.of());
+  }
+
+  private static Snapshot snapshot(Map<String, NodeSight> sights, String... addresses) {
+    String virtualIps =
+        Stream.of(addresses).map("{address: %s}"::formatted).collect(Collectors.joining(", "));
+    var builder = new SnapshotBuilder(Specs.of("virtualIPs: [" + virtualIps + "]"));
+    sights.forEach((node, sight) -> builder.node(node, "192.0.2.1", false).sight(sight));
+    return builder.build();
+  }
+
+  private static NodeSight sight(String node, String text) {
+    return sight(node, text, ADDRESS);
+  }
+
+  private static NodeSight sight(String node, String text, String... addresses) {
+    if (text.equals("silent")) {
+      return new NodeSight(node, null, null, 9);
+    }
+    int digits = text.length() - 2;
+    int balancers = text.charAt(digits) - '0';
+    int backends = text.charAt(digits + 1) - '0';
+    Map<String, LoadBalancer> twins =
+        Map.of(
+            "a", new LoadBalancer(balancers > 0, backends, "h", true, Map.of(), List.of()),
+            "b", new LoadBalancer(balancers > 1, backends, "h", true, Map.of(), List.of()));
+    List<Vrrp> vrrp =
+        Stream.of(addresses)
+            .map(a -> new Vrrp(a, "eth0", text.substring(0, digits), null, false))
+            .toList();
+    var report =
+        new NodeReport(
+            node, vrrp, null, twins, List.of(), List.of(), true, new NodeReport.Kubelet(""));
+    return new NodeSight(node, report, NOW, 0);
+  }
+}

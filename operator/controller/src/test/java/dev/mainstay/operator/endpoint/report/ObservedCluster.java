@@ -1,0 +1,246 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PortCheck;
+import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.plan.Allocation;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
+import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.status.Layout;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Observations of the nodes cp-1 to cp-n. All nodes are healthy unless a test changes that. */
+final class ObservedCluster {
+  private static final String VIP = "192.0.2.100";
+  private static final Instant NOW = SnapshotBuilder.NOW;
+  private static final String LB = "haproxy.cfg";
+  private static final String LB_HASH = ConfigHash.of(LB);
+
+  private final Map<String, NodeSight> sights = new TreeMap<>();
+  private final List<String> holders = new ArrayList<>();
+  private Instant downSince;
+  private PortCheck.Result clientPort = PortCheck.Result.OPEN;
+  private @Nullable String kubeletServer;
+  private Duration doubt = Duration.ZERO;
+  private boolean handshakes = true;
+  private Step step = new Step.Done();
+  private String wanted = "k";
+  private ControlPlaneEndpointSpec spec = Specs.with("");
+  private Map<String, Integer> checkCodes = Map.of();
+  private Layout layout = Layout.KUBEADM;
+  private List<String> down = List.of();
+  private List<String> others = List.of();
+
+  ObservedCluster(int nodes) {
+    for (int i = 1; i <= nodes; i++) {
+      sights.put("cp-" + i, null);
+    }
+    sights.replaceAll((node, none) -> sight(node, false));
+  }
+
+  private NodeSight sight(String node, boolean holds) {
+    int up = checkCodes.isEmpty() ? sights.size() - down.size() : 0;
+    var report =
+        new NodeReport(
+            node,
+            List.of(new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds)),
+            new NodeReport.Config(1, ConfigHash.of("k"), "", ""),
+            Map.of(
+                "lb-a", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down),
+                "lb-b", new LoadBalancer(true, up, LB_HASH, true, Map.of(), down)),
+            List.of(new NodeReport.Nic("eth0", "02:00:00:00:00:1" + node.charAt(3), List.of())),
+            List.of(),
+            true,
+            new NodeReport.Kubelet(
+                Objects.requireNonNullElse(
+                    kubeletServer, "https://192.0.2.1" + node.charAt(3) + ":6443")));
+    return new NodeSight(
+        node, report.withAlsoAnswering(holds ? Map.of(VIP, others) : Map.of()), NOW, 0);
+  }
+
+  ObservedCluster holder(String node) {
+    holders.add(node);
+    sights.put(node, sight(node, true));
+    return this;
+  }
+
+  /** This node holds the address and does not reach these API servers. The other nodes do. */
+  ObservedCluster holderThatLacks(String node, List<String> apiServers) {
+    down = apiServers;
+    holder(node);
+    down = List.of();
+    return this;
+  }
+
+  /** The holder's ARP probes are answered from this hardware address. */
+  ObservedCluster holderThatHears(String node, String mac) {
+    others = List.of(mac);
+    holder(node);
+    others = List.of();
+    return this;
+  }
+
+  ObservedCluster silent(String node) {
+    NodeSight s = sights.get(node);
+    sights.put(node, new NodeSight(node, s.report(), NOW.minusSeconds(2), 2));
+    return this;
+  }
+
+  ObservedCluster dead(String node) {
+    NodeSight s = sights.get(node);
+    sights.put(node, new NodeSight(node, s.report(), NOW.minusSeconds(60), 50));
+    return this;
+  }
+
+  /** The node reports, but cannot take over. */
+  ObservedCluster faulty(String node) {
+    NodeReport r = sights.get(node).report();
+    var fault = new Vrrp(VIP, "eth0", "FAULT", null, false);
+    sights.put(
+        node,
+        new NodeSight(
+            node,
+            new NodeReport(
+                node,
+                List.of(fault),
+                r.config(),
+                r.loadBalancers(),
+                List.of(),
+                List.of(),
+                true,
+                r.kubelet()),
+            NOW,
+            0));
+    return this;
+  }
+
+  ObservedCluster clientPort(PortCheck.Result found) {
+    clientPort = found;
+    return this;
+  }
+
+  ObservedCluster kubeletsUse(String server) {
+    kubeletServer = server;
+    sights.replaceAll((node, s) -> sight(node, false));
+    return this;
+  }
+
+  ObservedCluster downFor(int seconds) {
+    downSince = NOW.minusSeconds(seconds);
+    return this;
+  }
+
+  ObservedCluster doubtFor(int seconds) {
+    doubt = Duration.ofSeconds(seconds);
+    return this;
+  }
+
+  ObservedCluster wanted(String keepalived) {
+    wanted = keepalived;
+    return this;
+  }
+
+  ObservedCluster noHandshakeYet() {
+    handshakes = false;
+    return this;
+  }
+
+  ObservedCluster step(Step next) {
+    step = next;
+    return this;
+  }
+
+  ObservedCluster spec(String fields) {
+    spec = Specs.with(fields);
+    return this;
+  }
+
+  ObservedCluster checkCodes(Map<String, Integer> codes) {
+    checkCodes = codes;
+    sights.replaceAll((node, s) -> sight(node, false));
+    return this;
+  }
+
+  ObservedCluster layout(Layout found) {
+    layout = found;
+    return this;
+  }
+
+  /** No load balancer reaches the API servers of these nodes. */
+  ObservedCluster apiDown(List<String> nodes) {
+    down = nodes;
+    sights.replaceAll((node, s) -> sight(node, false));
+    return this;
+  }
+
+  ControlPlaneEndpointStatus status() {
+    return after(null);
+  }
+
+  ControlPlaneEndpointStatus after(ControlPlaneEndpointStatus before) {
+    var snapshot = new SnapshotBuilder(spec).layout(layout).status(before).clientPort(clientPort);
+    List<Backend> backends = new ArrayList<>();
+    List<Candidate> candidates = new ArrayList<>();
+    Map<String, String> keepalived = new HashMap<>();
+    Map<String, Set<String>> certificates = new HashMap<>();
+    sights.forEach(
+        (node, sight) -> {
+          String address = "192.0.2.1" + node.charAt(3);
+          snapshot.node(node, address, false).sight(sight);
+          backends.add(new Backend(node, address, 6443));
+          candidates.add(new Candidate(node, "eth0", address, 254 - candidates.size(), false));
+          keepalived.put(node, wanted);
+          if (handshakes) {
+            certificates.put(node, Set.of(VIP, address));
+          }
+        });
+    var instance = new EndpointPlan.Instance(VIP, 51, candidates);
+    var plan =
+        new EndpointPlan("main", spec, 0, backends, List.of(instance), new Allocation(0, Map.of()));
+    String named = holders.isEmpty() ? null : holders.getLast();
+    snapshot
+        .answer(VIP, new AddressView(named, downSince == null, NOW, downSince))
+        .surroundings(
+            new Surroundings.Findings(certificates, Map.of(), Map.of(), Map.of(), Map.of()));
+    return StatusFactory.status(
+        snapshot.build(),
+        new Outcome(plan, new Rendering(LB, keepalived), step, null),
+        new Doubts(doubt, Duration.ZERO),
+        new FailoverStatus(0L, null, null, null));
+  }
+
+  static Map<String, String> truths(ControlPlaneEndpointStatus status) {
+    Map<String, String> truths = new TreeMap<>();
+    status.conditions().forEach(c -> truths.put(c.type(), c.status() + " " + c.reason()));
+    return truths;
+  }
+
+  static Condition condition(ControlPlaneEndpointStatus status, String type) {
+    return status.conditions().stream().filter(c -> c.type().equals(type)).findFirst().get();
+  }
+}

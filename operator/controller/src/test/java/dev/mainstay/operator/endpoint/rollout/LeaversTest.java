@@ -1,0 +1,82 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
+import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.Layout;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaversTest {
+  private long nanos;
+  private final Memory memory = new Memory("uid", () -> nanos);
+
+  /** cp-2 has lost its label and its configuration. The Node of cp-3 was deleted. */
+  @ParameterizedTest(name = "agent: {0}, after {1} s: {2}")
+  @CsvSource({
+    "has the address, 29, true",
+    "has the address, 30, false",
+    "silent, 29, true",
+    "silent, 30, false",
+    "has left, 1, false"
+  })
+  void podsStayUntilTheAgentHasLeftOrTheTimeIsOver(String agent, int seconds, boolean stay) {
+    // Given
+    Snapshot seen =
+        new SnapshotBuilder(Specs.with(""))
+            .node("cp-1", "192.0.2.11", false)
+            .otherNode("cp-2", "192.0.2.12")
+            .daemonSet(Component.VIP, NodeAgent.daemonSet(settings("cp-1", "cp-2", "cp-3")))
+            .build();
+    Leavers.Agents agents =
+        (address, port) ->
+            (address + ":" + port).equals("192.0.2.12:9444") ? report(agent) : Optional.empty();
+    Leavers.kept(settings("cp-1"), seen, memory, agents);
+
+    // When
+    nanos += Duration.ofSeconds(seconds).toNanos();
+
+    // Then
+    assertThat(Leavers.kept(settings("cp-1"), seen, memory, agents))
+        .isEqualTo(stay ? settings("cp-1", "cp-2") : settings("cp-1"));
+  }
+
+  private static Optional<NodeReport> report(String agent) {
+    List<NodeReport.Vrrp> addresses =
+        agent.equals("has left")
+            ? List.of()
+            : List.of(new NodeReport.Vrrp("192.0.2.100", "lo", "MASTER", null, true));
+    return Optional.of(
+            new NodeReport("cp-2", addresses, null, Map.of(), List.of(), List.of(), false, null))
+        .filter(report -> !agent.equals("silent"));
+  }
+
+  private static ChildSettings settings(String... seated) {
+    return new ChildSettings(
+        "main",
+        "mainstay-system",
+        0,
+        "lb",
+        "vip",
+        false,
+        8000,
+        Map.of(),
+        Set.of(seated),
+        "",
+        List.of(),
+        9430,
+        Layout.KUBEADM);
+  }
+}

@@ -1,0 +1,221 @@
+package dev.mainstay.operator.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.actions.SpacePlan;
+import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
+import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.testing.Golden;
+import dev.mainstay.operator.web.StatusView.Fact;
+import dev.mainstay.operator.web.StatusView.Mark;
+import dev.mainstay.operator.web.StatusView.Node;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The status page in a browser, after the holder cp-1 has died. */
+class HtmlPageTest {
+  private static final Instant NOW = Instant.parse("2026-01-02T03:14:15Z");
+  private static final String VIP = "192.0.2.100";
+
+  private static final String ETCD =
+      """
+      {"state": "AtRisk", "summary": "2 of 3 members take part.",
+       "quorum": {"votingMembers": 3, "required": 2, "faultToleranceNow": 0},
+       "members": [
+         {"id": "1", "node": "cp-1", "role": "Follower", "health": "Unreachable"},
+         {"id": "2", "node": "cp-2", "role": "Leader", "health": "Participating"},
+         {"id": "3", "node": "THIRD", "role": "Follower", "health": "Participating"}],
+       "disruption": {"allowed": false, "nodes": ["cp-1"], "reason": "ToleranceExhausted",
+                      "message": "Only cp-1 may be taken down now. The quorum needs cp-2, cp-3."}}
+      """;
+
+  @Test
+  void pageShowsNodesAndMoves() throws IOException {
+    // Given
+    Golden golden = Golden.of("page", "browser");
+
+    // Then
+    golden.expect("holder-died.html", HtmlPage.of(view("cp-3")));
+    golden.expectNoOtherFiles();
+  }
+
+  @Test
+  void planForFullDatabaseHasCommandsToCopy() throws IOException {
+    // Given
+    var plan =
+        new SpacePlan("It is full.", List.of(new Step("Read.", null), new Step("Run.", "a && b")));
+    var report =
+        new EtcdReport("main", "cp-3", null, null, false, etcd("main", ETCD).status(), plan);
+
+    // When
+    String html = HtmlPage.of(StatusView.of("", List.of(), List.of(report), NOW, ""));
+
+    // Then
+    assertThat(html)
+        .contains("It is full.", "<li>Read.</li>", "<li>Run.<pre>a &amp;&amp; b</pre></li>");
+  }
+
+  @Test
+  void eachNodeShowsItsParts() throws IOException {
+    // When
+    Map<String, Node> nodes =
+        view("cp-3").nodes().stream().collect(Collectors.toMap(Node::name, node -> node));
+
+    // Then
+    assertThat(nodes.get("cp-1"))
+        .extracting(Node::role, Node::apiServer, Node::etcd, Node::mayGoDown)
+        .containsExactly(
+            new Fact("silent", Mark.UNKNOWN),
+            new Fact("down", Mark.BAD),
+            new Fact("Unreachable", Mark.BAD),
+            new Fact("yes", Mark.GOOD));
+    assertThat(nodes.get("cp-2"))
+        .extracting(Node::holds, Node::loadBalancers, Node::etcd, Node::mayGoDown)
+        .containsExactly(
+            List.of(VIP),
+            new Fact("2 of 2 work", Mark.GOOD),
+            new Fact("leads", Mark.GOOD),
+            new Fact("no", Mark.BAD));
+  }
+
+  /**
+   * Kubernetes can keep its Events in an etcd of its own, which allows what the other one forbids.
+   */
+  @Test
+  void everyEtcdOfNodeHasToAllowItsLoss() throws IOException {
+    // Given
+    String events =
+        ETCD.replace("\"cp-2\", \"role\"", "\"ev-2\", \"role\"")
+            .replace("[\"cp-1\"]", "[\"cp-1\", \"cp-2\"]");
+    var topologies = List.of(etcd("events", events), etcd("main", ETCD));
+
+    // When
+    StatusView view = StatusView.of("", List.of(), topologies, NOW, "");
+
+    // Then
+    assertThat(view.nodes())
+        .filteredOn(node -> node.name().startsWith("cp-"))
+        .extracting(node -> node.mayGoDown().text())
+        .containsExactly("yes", "no");
+    assertThat(view.mayGoDown()).contains("EtcdTopology events: ", "EtcdTopology main: ");
+  }
+
+  /** The node may run a member that was not matched with it. */
+  @Test
+  void nodeWithoutMemberNeedsEveryEtcdToAllowItsLoss() throws IOException {
+    // Given
+    String unmatched = ETCD.replace("THIRD", "elsewhere");
+    var topologies =
+        List.of(
+            etcd("events", unmatched.replace("[\"cp-1\"]", "[\"cp-3\"]")), etcd("main", unmatched));
+
+    // When
+    StatusView view = view(topologies);
+
+    // Then
+    assertThat(view.nodes())
+        .filteredOn(node -> node.name().equals("cp-3"))
+        .extracting(node -> node.mayGoDown().text())
+        .containsExactly("no");
+  }
+
+  @Test
+  void apiServerOfNodeThatOnlyRunsEtcdIsNotKnown() throws IOException {
+    assertThat(view("etcd-3").nodes())
+        .filteredOn(node -> node.name().equals("etcd-3"))
+        .extracting(Node::apiServer)
+        .containsExactly(Fact.UNKNOWN);
+  }
+
+  @Test
+  void memberIsNotKnownWithoutMemberList() throws IOException {
+    // Given
+    var sights = Map.of("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
+    var endpoint =
+        EndpointReport.of("main", new EndpointView(Map.of(), sights, List.of()), List.of(), NOW);
+
+    // When
+    StatusView view = StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), NOW, "");
+
+    // Then
+    assertThat(view.nodes()).extracting(Node::etcd).containsExactly(Fact.UNKNOWN);
+  }
+
+  @Test
+  void textFromElsewhereIsNoHtml() throws IOException {
+    assertThat(HtmlPage.of(view("<script>alert(1)</script>")))
+        .contains("&lt;script&gt;alert(1)")
+        .doesNotContain("<script");
+  }
+
+  /** It also has to work while there is no way to the Internet. */
+  @Test
+  void pageLoadsNothing() throws IOException {
+    assertThat(HtmlPage.of(view("cp-3"))).doesNotContain("http://", "https://", "src=", "@import");
+  }
+
+  private static StatusView view(String thirdNode) throws IOException {
+    return view(List.of(etcd("main", ETCD.replace("THIRD", thirdNode))));
+  }
+
+  private static StatusView view(List<EtcdReport> topologies) {
+    var sights = new TreeMap<String, NodeSight>();
+    sights.put("cp-1", new NodeSight("cp-1", null, null, 9));
+    sights.put("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
+    sights.put("cp-3", new NodeSight("cp-3", report("cp-3", false), NOW, 0));
+    var seen =
+        new EndpointView(
+            Map.of(VIP, new AddressView("cp-2", true, NOW, null)),
+            sights,
+            List.of(new Transition(VIP, "cp-1", "cp-2", NOW.minusSeconds(60), 250, 9, "cp-3")));
+    String earlier = NOW.minusSeconds(9000).toString();
+    var switchover =
+        new Failover(VIP, "cp-3", "cp-1", earlier, 50, "50ms", Kind.Switchover, "Requested", null);
+    return StatusView.of(
+        "Seen from node cp-3.",
+        List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
+        topologies,
+        NOW,
+        "the text page\n");
+  }
+
+  private static EtcdReport etcd(String name, String status) throws IOException {
+    return new EtcdReport(
+        name,
+        "cp-3",
+        null,
+        null,
+        false,
+        new ObjectMapper().readValue(status, EtcdTopologyStatus.class));
+  }
+
+  private static NodeReport report(String node, boolean holds) {
+    var balancer = new LoadBalancer(true, 2, "", true, Map.of(), List.of("cp-1"));
+    return new NodeReport(
+        node,
+        List.of(new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds)),
+        null,
+        Map.of("a", balancer, "b", balancer),
+        List.of(),
+        List.of(),
+        true,
+        null);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mainstay.operator.protocol.net;
+
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * An address with the length of its network's prefix, such as 192.0.2.11/24. The host's bits are
+ * kept, so it serves for a range and for the address of an interface.
+ */
+public record IpPrefix(IpAddress address, int length) {
+  public IpPrefix {
+    if (length < 0 || length > address.family().bits()) {
+      throw new IllegalArgumentException("not a prefix: %s/%d".formatted(address, length));
+    }
+  }
+
+  /** Empty if the text is anything but an address, a slash and a length that fits it. */
+  public static Optional<IpPrefix> parse(String text) {
+    String[] parts = text.split("/", -1);
+    if (parts.length != 2 || !parts[1].matches("\\d{1,3}")) {
+      return Optional.empty();
+    }
+    int length = Integer.parseInt(parts[1]);
+    return IpAddress.parse(parts[0])
+        .filter(address -> length <= address.family().bits())
+        .map(address -> new IpPrefix(address, length));
+  }
+
+  /** For a text that is known to be a prefix. */
+  public static IpPrefix of(String text) {
+    return parse(text)
+        .orElseThrow(() -> new IllegalArgumentException("not a prefix: '" + text + "'"));
+  }
+
+  /** False for an address of the other family. */
+  public boolean contains(IpAddress other) {
+    return other.family() == address.family() && network(other).equals(network(address));
+  }
+
+  /** Whether the prefix has only one address. */
+  public boolean isHost() {
+    return length == address.family().bits();
+  }
+
+  @Override
+  public String toString() {
+    return address + "/" + length;
+  }
+
+  private BigInteger network(IpAddress of) {
+    return new BigInteger(1, of.bytes()).shiftRight(address.family().bits() - length);
+  }
+}

@@ -1,0 +1,5 @@
+/** Addresses, prefixes and ports. */
+@NullMarked
+package dev.mainstay.operator.protocol.net;
+
+import org.jspecify.annotations.NullMarked;

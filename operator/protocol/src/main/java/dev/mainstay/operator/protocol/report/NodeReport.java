@@ -1,0 +1,238 @@
+package dev.mainstay.operator.protocol.report;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's report. The node agent writes it, and the operator reads it on {@code /status}. Unknown
+ * fields are ignored and missing lists are empty, because agent and operator are not upgraded at
+ * the same time.
+ *
+ * @param speaksVrrp whether any program on the node does, including programs that do not belong to
+ *     Mainstay
+ * @param woken by virtual IP, how many clients the node woke when it got the address the last time
+ * @param alsoAnswering by virtual IP that the node has and sends ARP probes for, the hardware
+ *     addresses of other machines that keep answering them
+ * @param excluded nodes whose API server this node does not use, because it has the data of another
+ *     cluster
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record NodeReport(
+    String node,
+    List<Vrrp> vrrp,
+    @Nullable Config config,
+    Map<String, LoadBalancer> loadBalancers,
+    List<Nic> interfaces,
+    List<Integer> listening,
+    boolean speaksVrrp,
+    @Nullable Kubelet kubelet,
+    Map<String, Integer> woken,
+    Map<String, List<String>> alsoAnswering,
+    List<String> excluded) {
+  public NodeReport {
+    node = node == null ? "" : node;
+    vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
+    loadBalancers = loadBalancers == null ? Map.of() : Map.copyOf(loadBalancers);
+    interfaces = interfaces == null ? List.of() : List.copyOf(interfaces);
+    listening = listening == null ? List.of() : List.copyOf(listening);
+    woken = woken == null ? Map.of() : Map.copyOf(woken);
+    alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
+    excluded = excluded == null ? List.of() : List.copyOf(excluded);
+  }
+
+  /** The report of a node that has had no virtual IP yet. */
+  public NodeReport(
+      String node,
+      List<Vrrp> vrrp,
+      @Nullable Config config,
+      Map<String, LoadBalancer> loadBalancers,
+      List<Nic> interfaces,
+      List<Integer> listening,
+      boolean speaksVrrp,
+      @Nullable Kubelet kubelet) {
+    this(
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        Map.of(),
+        Map.of(),
+        List.of());
+  }
+
+  /**
+   * One answer of {@code /status}. It keeps the time apart from the report, because two reports
+   * with the same content have to be equal.
+   *
+   * @param slot of the endpoint that the agent belongs to
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Answer(int slot, @Nullable Agent agent, @JsonUnwrapped NodeReport report) {
+    /** {@code time}: when the agent wrote the report, by its own clock. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Agent(@Nullable String version, @Nullable String time) {}
+
+    public @Nullable String time() {
+      return agent == null ? null : agent.time();
+    }
+
+    /** The same report, written at another time. */
+    public Answer at(String time) {
+      return agent == null ? this : new Answer(slot, new Agent(agent.version(), time), report);
+    }
+  }
+
+  /** One VRRP instance; {@code present} says whether the kernel has the address. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Vrrp(
+      String address,
+      @JsonProperty("interface") @Nullable String iface,
+      String state,
+      @Nullable String since,
+      boolean present) {
+    /** Whether the nodes announce the address by BGP. Then several of them have it. */
+    public boolean routed() {
+      return "lo".equals(iface);
+    }
+  }
+
+  /**
+   * The keepalived configuration in use.
+   *
+   * @param refused the checker's complaint about a newer one, or empty
+   * @param redirect why the API servers' port of the virtual IPs does not lead to the load
+   *     balancers; empty if it does or need not, null from an older agent
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Config(
+      long generation,
+      @Nullable String hash,
+      @Nullable String refused,
+      @Nullable String redirect) {}
+
+  /**
+   * One HAProxy of the pair.
+   *
+   * @param passes whether its last request to itself reached an API server; null if its
+   *     configuration is older and makes no such request
+   * @param checkCodes by node, the HTTP code of its last health check if it was not 200; without
+   *     nodes that gave no answer
+   * @param down names of the nodes whose API server it considers down; empty from an older agent
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record LoadBalancer(
+      boolean healthy,
+      int backendsUp,
+      @Nullable String configHash,
+      @Nullable Boolean passes,
+      Map<String, Integer> checkCodes,
+      List<String> down) {
+    public LoadBalancer {
+      checkCodes = checkCodes == null ? Map.of() : Map.copyOf(checkCodes);
+      down = down == null ? List.of() : List.copyOf(down);
+    }
+  }
+
+  /** {@code server}: the API server's URL in the node's kubelet.conf; empty if not readable. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Kubelet(String server) {
+    public Kubelet {
+      server = server == null ? "" : server;
+    }
+  }
+
+  /**
+   * A network interface that is up, with its addresses in CIDR notation.
+   *
+   * @param mac its hardware address; null if it has none, or from an older agent
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Nic(String name, @Nullable String mac, List<String> addresses) {
+    public Nic {
+      addresses = addresses == null ? List.of() : List.copyOf(addresses);
+    }
+  }
+
+  public NodeReport withInterfaces(List<Nic> others) {
+    return with(others, woken, alsoAnswering, excluded);
+  }
+
+  public NodeReport withWoken(Map<String, Integer> counts) {
+    return with(interfaces, counts, alsoAnswering, excluded);
+  }
+
+  public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
+    return with(interfaces, woken, machines, excluded);
+  }
+
+  public NodeReport withExcluded(Collection<String> nodes) {
+    return with(interfaces, woken, alsoAnswering, List.copyOf(nodes));
+  }
+
+  private NodeReport with(
+      List<Nic> nics,
+      Map<String, Integer> counts,
+      Map<String, List<String>> machines,
+      List<String> nodes) {
+    return new NodeReport(
+        node,
+        vrrp,
+        config,
+        loadBalancers,
+        nics,
+        listening,
+        speaksVrrp,
+        kubelet,
+        counts,
+        machines,
+        nodes);
+  }
+
+  /** Virtual IPs on which clients reach this node. */
+  public List<String> held() {
+    return vrrp.stream()
+        .filter(v -> v.present() && (!v.routed() || v.state().equals("MASTER")))
+        .map(Vrrp::address)
+        .sorted()
+        .toList();
+  }
+
+  /** HAProxy processes of the pair that answer. */
+  public long healthyLoadBalancers() {
+    return loadBalancers.values().stream().filter(LoadBalancer::healthy).count();
+  }
+
+  /** Whether the node holds the addresses or could take them over at once. */
+  public boolean mayHold() {
+    return healthyLoadBalancers() > 0
+        && !vrrp.isEmpty()
+        && vrrp.stream().allMatch(v -> v.state().equals("MASTER") || v.state().equals("BACKUP"));
+  }
+
+  /**
+   * Number of API servers that are reachable, according to the HAProxy that reaches more of them.
+   */
+  public int backendsUp() {
+    return loadBalancers.values().stream().mapToInt(LoadBalancer::backendsUp).max().orElse(0);
+  }
+
+  /** Nodes whose API server is down according to the same HAProxy. */
+  public List<String> backendsDown() {
+    return new TreeMap<>(loadBalancers)
+        .values().stream()
+            .max(Comparator.comparingInt(LoadBalancer::backendsUp))
+            .map(LoadBalancer::down)
+            .orElse(List.of());
+  }
+}
