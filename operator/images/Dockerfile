@@ -1,5 +1,5 @@
 # The image of all containers: the operator, the node agent, HAProxy and keepalived. build.sh stages the
-# context: this file, the operator's lib/, two jars, interpreted.txt, dataplane/, training/ and the host's CA bundle.
+# context: this file, the operator's lib/, two jars, dataplane/, training/ and the host's CA bundle.
 
 # Before the first FROM: the training has to run with the options of the image, object layout above all.
 # Heap: what a collector once touched stays resident, and young space is touched whole. So it starts at
@@ -31,7 +31,6 @@ ARG JVM_OPTIONS="\
 -XX:+UseSerialGC -Xms12m -Xmn4m -Xmx96m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps \
 -XX:MarkSweepDeadRatio=0 -XX:SoftRefLRUPolicyMSPerMB=0 \
 -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 \
--XX:CompileCommandFile=/app/interpreted.txt \
 -XX:ReservedCodeCacheSize=32m -XX:SweeperThreshold=100 -XX:NmethodSweepActivity=2000 \
 -XX:TrimNativeHeapInterval=15000 -Djdk.reflect.useNativeAccessorOnly=true \
 -Djdk.virtualThreadScheduler.parallelism=8 -Djdk.httpclient.keepalivetimeout=60 \
@@ -82,7 +81,6 @@ RUN for name in mainstay-check mainstay-renew; do \
 FROM runtime AS training
 COPY lib /app/lib
 COPY mainstay-operator.jar mainstay-agent.jar /app/
-COPY interpreted.txt /app/
 COPY training /training
 # The cache remembers the time stamps of the jars; the same ones in every build, in whole seconds as an
 # image's layers keep them. So the layer of the libraries also stays the same while they do.
@@ -127,7 +125,7 @@ COPY --from=packages / /
 COPY --from=runtime /opt/java /opt/java
 # From where the caches were made, not from the context, which has other time stamps.
 COPY --from=training /app/lib /app/lib
-COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/interpreted.txt /app/
+COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/
 # As JDK_JAVA_OPTIONS, so that every option is its own whatever a manifest quotes, and one may be
 # replaced without a new image. The agent's container replaces all of them.
 ARG JVM_OPTIONS

@@ -24,7 +24,7 @@ if ! docker image inspect "$base_image" >/dev/null 2>&1; then
 fi
 staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT
-cp "$here/Dockerfile" "$here/interpreted.txt" "$staged/"
+cp "$here/Dockerfile" "$staged/"
 cp -r "$here/dataplane" "$staged/dataplane"
 cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"

@@ -38,7 +38,7 @@ public final class ImageJvm {
     }
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    String line = options.group(1).replace("\\\n", " ").replace("=/app/", "=../images/");
+    String line = options.group(1).replace("\\\n", " ");
     command.addAll(List.of(line.strip().split("\\s+")));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(Arrays.asList(arguments));
