@@ -97,7 +97,6 @@ final class Leadership implements AutoCloseable {
     end();
     deadline.interrupt();
     election.cancel(true);
-    lease.close();
     if (overdue()) {
       return; // the lease expires by itself, and the API server may not answer
     }

@@ -3,7 +3,6 @@ package dev.mainstay.operator.runtime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The requests for the lease also show whether the API server works, because each of them needs
  * etcd. So nothing else has to ask it.
  */
-final class SeenLease extends LeaseLock implements AutoCloseable {
+final class SeenLease extends LeaseLock {
   /**
    * Longest time without an answer. Two requests are up to 2.2 s apart, and etcd may need some
    * seconds for one.
@@ -37,25 +36,9 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
    */
   private static final Duration NEW = Duration.ofMillis(1100);
 
-  /**
-   * The leader renews every two seconds. If there was no news for longer than this, a replica that
-   * does not lead asks.
-   */
-  private static final Duration QUIET = Duration.ofMillis(2500);
-
   private final String namespace;
   private final String name;
-  private final LeaseWatch watch = new LeaseWatch(this::renewedByLeader);
   private @Nullable Lease lease;
-
-  /**
-   * Version of the lease that {@link #get} returned last, or that was written since. The caller
-   * decides by that one, so its write must fail if the watch has brought a newer one since.
-   */
-  private @Nullable String version;
-
-  /** When {@link #watch} last told of a change. */
-  private long told = System.nanoTime() - QUIET.toNanos();
 
   /** Whether {@link #lease} is what this replica wrote last. */
   private boolean own;
@@ -88,44 +71,26 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
   }
 
   /**
-   * Sends no request while the watch tells of renewals, nor while this replica has the lease. If
-   * another one has taken it, the next write fails, because it contains the version.
+   * Sends no request while this replica has the lease. If another one has taken it, the next write
+   * fails, because it contains the version.
    */
   @Override
   public synchronized @Nullable LeaderElectionRecord get(KubernetesClient client) {
-    if (!own && System.nanoTime() - told > QUIET.toNanos()) {
-      Resource<Lease> asked = client.leases().inNamespace(namespace).withName(name);
-      lease = sent(asked::get);
-      watch.follow(asked);
+    if (!own) {
+      lease = sent(() -> client.leases().inNamespace(namespace).withName(name).get());
     }
-    version = lease == null ? null : lease.getMetadata().getResourceVersion();
-    LeaderElectionRecord now = seen();
-    if (now == null) {
+    if (lease == null) {
       return null;
+    }
+    LeaderElectionRecord now = toRecord(lease);
+    if (!now.equals(last)) {
+      last = now;
+      lastSeen = System.nanoTime();
     }
     // The caller compares the result with the wall clock of this node, which may have been changed.
     return now.toBuilder()
         .renewTime(ZonedDateTime.now(ZoneOffset.UTC).minusNanos(System.nanoTime() - lastSeen))
         .build();
-  }
-
-  /** The lease as a record, and remembers when it was first seen. */
-  private synchronized @Nullable LeaderElectionRecord seen() {
-    LeaderElectionRecord now = lease == null ? null : toRecord(lease);
-    if (now != null && !now.equals(last)) {
-      last = now;
-      lastSeen = System.nanoTime();
-    }
-    return now;
-  }
-
-  private synchronized void renewedByLeader(Lease now) {
-    if (!own) {
-      lease = now;
-      told = System.nanoTime();
-      var _ = seen();
-      answered();
-    }
   }
 
   @Override
@@ -139,6 +104,7 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
     if (own && renews(next) && sinceRenewal().compareTo(NEW) < 0) {
       return;
     }
+    String version = lease == null ? null : lease.getMetadata().getResourceVersion();
     write(
         () ->
             client
@@ -156,12 +122,9 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
   private synchronized void write(Supplier<Lease> request) {
     long begun = System.nanoTime();
     own = false; // until the answer is here, nobody knows who has the lease
-    told = begun - QUIET.toNanos();
     lease = sent(request);
-    version = lease.getMetadata().getResourceVersion();
     own = true;
     renewed = begun;
-    watch.close();
   }
 
   private synchronized <T extends @Nullable Object> T sent(Supplier<T> request) {
@@ -182,10 +145,5 @@ final class SeenLease extends LeaseLock implements AutoCloseable {
   private synchronized void answered() {
     failures = 0;
     answered = System.nanoTime();
-  }
-
-  @Override
-  public void close() {
-    watch.close();
   }
 }

@@ -186,24 +186,17 @@ class LeadershipTest {
   }
 
   @Test
-  void replicaThatDoesNotLeadAsksOnlyWhenLeaderIsSilent() {
+  void replicaTakesLeaseOfSilentLeader() throws Exception {
     // Given
     writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
-    candidate("a", () -> () -> {});
-    renewEachSecond("b", 3);
+    var start = new EndlessStart();
 
     // When
-    methods.clear();
-    renewEachSecond("b", 8);
-
-    // Then: all requests are those of this test
-    assertThat(methods).filteredOn(method -> method.equals("GET")).isEmpty();
-
-    // When
-    sleep(Duration.ofSeconds(4));
+    candidate("a", start::get);
 
     // Then
-    assertThat(methods).contains("GET");
+    assertThat(start.begun.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(lease().getSpec().getHolderIdentity()).isEqualTo("a");
   }
 
   @Test
@@ -250,17 +243,15 @@ class LeadershipTest {
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     writeLease("b", now);
     KubernetesClient client = client();
-    try (var lease = new SeenLease(NAMESPACE, Leadership.LEASE, "a")) {
-      var _ = lease.get(client);
+    var lease = new SeenLease(NAMESPACE, Leadership.LEASE, "a");
+    var _ = lease.get(client);
 
-      // When
-      writeLease("c", now);
-      sleep(Duration.ofSeconds(1)); // the watch brings the new version
+    // When
+    writeLease("c", now);
 
-      // Then
-      var own = new LeaderElectionRecord("a", Duration.ofSeconds(6), now, now, 1);
-      assertThatThrownBy(() -> lease.update(client, own)).hasMessageContaining("Conflict");
-    }
+    // Then
+    var own = new LeaderElectionRecord("a", Duration.ofSeconds(6), now, now, 1);
+    assertThatThrownBy(() -> lease.update(client, own)).hasMessageContaining("Conflict");
   }
 
   private Leadership candidate(String pod, Supplier<AutoCloseable> reconcilers) {
@@ -293,13 +284,6 @@ class LeadershipTest {
 
   private Lease lease() {
     return client().leases().inNamespace(NAMESPACE).withName(Leadership.LEASE).get();
-  }
-
-  private void renewEachSecond(String holder, int times) {
-    for (int i = 0; i < times; i++) {
-      writeLease(holder, ZonedDateTime.now(ZoneOffset.UTC));
-      sleep(Duration.ofSeconds(1));
-    }
   }
 
   private void writeLease(String holder, ZonedDateTime renewed) {
