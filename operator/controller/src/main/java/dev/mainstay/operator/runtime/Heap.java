@@ -16,17 +16,16 @@ final class Heap {
   private static final long LONGEST_PAUSE_MILLIS = 60_000;
 
   /** The round that ends the first minute. */
-  private static final int FIRST_CLEARANCE = 4;
+  private static final int FIRST_FORCED_ROUND = 4;
 
   /** Objects may also become garbage while the heap does not grow. */
-  private static final int ROUNDS_PER_CLEARANCE = 32;
+  private static final int ROUNDS_PER_FORCED_ROUND = 32;
 
   private static final long SMALL = 1 << 20;
 
   /** An address that never calms down must not make the heap grow to its limit. */
   private static final int MOST_ROUNDS_LEFT_OUT = 10;
 
-  private final Runnable clear;
   private final BooleanSupplier calm;
 
   private int rounds;
@@ -35,18 +34,13 @@ final class Heap {
   /** Bytes that were left after the last collection. */
   private long alive;
 
-  /** Bytes that were left after the last clearance. */
-  private long cleared;
-
   /**
    * Creates it.
    *
-   * @param clear drops what can be made again, which takes up to a second of CPU time
    * @param calm whether the probes may stand still for a moment, because no outage is being
    *     measured
    */
-  Heap(Runnable clear, BooleanSupplier calm) {
-    this.clear = clear;
+  Heap(BooleanSupplier calm) {
     this.calm = calm;
   }
 
@@ -73,23 +67,12 @@ final class Heap {
     return may;
   }
 
-  /** One collection at most, because the probes stand still meanwhile. */
   private void round() {
     rounds++;
-    // If so much more is alive, a roll-out has probably filled the caches.
-    if (isWorthIt(alive, cleared) || rounds % ROUNDS_PER_CLEARANCE == FIRST_CLEARANCE) {
-      clear.run();
-      cleared = collect();
-      alive = cleared;
-    } else if (isWorthIt(used(), alive)) {
-      alive = collect();
+    if (rounds % ROUNDS_PER_FORCED_ROUND == FIRST_FORCED_ROUND || isWorthIt(used(), alive)) {
+      System.gc();
+      alive = used();
     }
-  }
-
-  /** Returns what is left. */
-  private static long collect() {
-    System.gc();
-    return used();
   }
 
   private static long used() {

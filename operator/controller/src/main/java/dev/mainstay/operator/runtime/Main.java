@@ -135,7 +135,7 @@ public final class Main {
   void run() throws IOException, InterruptedException {
     boolean known = targets.load();
     watchTargets();
-    Thread.ofVirtual().name("heap").start(new Heap(this::forgetClasses, observer::calm)::watch);
+    Thread.ofVirtual().name("heap").start(new Heap(observer::calm)::watch);
     try (HttpPages pages = pages()) {
       if (known) {
         readiness.reached();
@@ -147,12 +147,6 @@ public final class Main {
     } finally {
       ended.countDown();
     }
-  }
-
-  /** To compare two DaemonSets, for example, one has to know hundreds of classes. */
-  private void forgetClasses() {
-    json.clearCaches();
-    kubeJson.forget();
   }
 
   private void watchTargets() {

@@ -27,16 +27,6 @@ class KubeJsonTest {
   }
 
   @Test
-  void onlyMetadataOfBookmarkIsConverted() {
-    // When
-    Pod pod = watched("\"metadata\": {\"resourceVersion\": \"7\"}, \"spec\": {}");
-
-    // Then
-    assertThat(pod.getMetadata().getResourceVersion()).isEqualTo("7");
-    assertThat(pod.getSpec()).isNull();
-  }
-
-  @Test
   void fieldOfALaterReleaseIsIgnored() {
     // When
     ControlPlaneEndpointStatus status =

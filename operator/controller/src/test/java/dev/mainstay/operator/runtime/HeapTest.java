@@ -12,7 +12,7 @@ class HeapTest {
   @CsvSource({"true, 22", "false, 2"})
   void collectionWaitsForCalmButNotForEver(boolean calm, int rounds) {
     // Given
-    var heap = new Heap(() -> {}, () -> calm);
+    var heap = new Heap(() -> calm);
 
     // Then
     assertThat(Stream.generate(heap::mayCollect).limit(22).filter(may -> may)).hasSize(rounds);
