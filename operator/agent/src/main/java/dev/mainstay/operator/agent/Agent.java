@@ -1,26 +1,28 @@
 package dev.mainstay.operator.agent;
 
-import dev.mainstay.operator.agent.node.AddressKeep;
-import dev.mainstay.operator.agent.node.AddressWait;
-import dev.mainstay.operator.agent.node.ConfigFolder;
-import dev.mainstay.operator.agent.node.Executor;
-import dev.mainstay.operator.agent.node.HolderCheck;
-import dev.mainstay.operator.agent.node.HostFiles;
+import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.addresses.Adoption;
+import dev.mainstay.operator.agent.addresses.HolderCheck;
+import dev.mainstay.operator.agent.addresses.Reannouncement;
+import dev.mainstay.operator.agent.addresses.StrayAddressCleanup;
+import dev.mainstay.operator.agent.addresses.Takeover;
+import dev.mainstay.operator.agent.config.ConfigFolder;
+import dev.mainstay.operator.agent.config.ConfigLoader;
+import dev.mainstay.operator.agent.handover.HandoverToKeepalived;
+import dev.mainstay.operator.agent.handover.HandoverToKubeVip;
+import dev.mainstay.operator.agent.handover.KeepalivedShutdown;
+import dev.mainstay.operator.agent.node.HttpResponses;
+import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Redirect;
-import dev.mainstay.operator.agent.node.SourceWatch;
-import dev.mainstay.operator.agent.rules.Adoption;
-import dev.mainstay.operator.agent.rules.Answers;
-import dev.mainstay.operator.agent.rules.Guard;
-import dev.mainstay.operator.agent.rules.Keepalived.Task;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
+import dev.mainstay.operator.agent.redirect.Redirect;
+import dev.mainstay.operator.agent.report.HostFiles;
+import dev.mainstay.operator.agent.report.ReportBuilder;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.KubeVipWatch;
-import dev.mainstay.operator.agent.rules.Look;
-import dev.mainstay.operator.agent.rules.Report;
-import dev.mainstay.operator.agent.rules.Retirement;
-import dev.mainstay.operator.agent.rules.Reunion;
-import dev.mainstay.operator.agent.rules.Strays;
-import dev.mainstay.operator.agent.rules.Takeover;
+import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import dev.mainstay.operator.agent.watchdog.KubeVipWatchdog;
+import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
+import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
@@ -45,21 +47,21 @@ public final class Agent {
   private final Machine machine;
   private final ConfigFolder source;
   private final HostFiles host;
-  private final Programs programs;
-  private final Executor executor;
+  private final LocalHealthChecks programs;
+  private final ActionExecutor executor;
   private final SourceWatch sources;
-  private final AddressWait wait;
-  private final AddressKeep keep;
-  private final Configuration configuration;
+  private final HandoverToKeepalived wait;
+  private final HandoverToKubeVip keep;
+  private final ConfigLoader configuration;
   private final Redirect redirect;
   private final Takeover takeover = new Takeover();
   private final Adoption adoption = new Adoption();
-  private final Guard guard;
-  private final Strays strays = new Strays();
-  private final Retirement retirement = new Retirement();
-  private final KubeVipWatch kubeVip = new KubeVipWatch();
-  private final Reunion reunion = new Reunion();
-  private final Report report;
+  private final KeepalivedWatchdog guard;
+  private final StrayAddressCleanup strays = new StrayAddressCleanup();
+  private final KeepalivedShutdown retirement = new KeepalivedShutdown();
+  private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
+  private final Reannouncement reunion = new Reannouncement();
+  private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
   private String kubelet = "";
   private long kubeletRead = -KUBELET_MILLIS;
@@ -82,17 +84,17 @@ public final class Agent {
     this.source = source;
     this.host = host;
     this.sources = sources;
-    this.programs = new Programs(machine);
-    this.executor = new Executor(machine);
+    this.programs = new LocalHealthChecks(machine);
+    this.executor = new ActionExecutor(machine);
     var holders = new HolderCheck(machine, () -> {});
-    this.wait = new AddressWait(machine, holders, executor);
-    this.keep = new AddressKeep(machine, holders, executor);
+    this.wait = new HandoverToKeepalived(machine, holders, executor);
+    this.keep = new HandoverToKubeVip(machine, holders, executor);
     this.configuration =
-        new Configuration(machine, source, this::look, adoption, takeover, this::guard);
+        new ConfigLoader(machine, source, this::observe, adoption, takeover, this::guard);
     this.redirect = new Redirect(machine, this::watchKeepalived);
-    this.guard = new Guard(machine.label());
-    this.report = new Report(source.node());
-    adoption.resume(look());
+    this.guard = new KeepalivedWatchdog(machine.label());
+    this.report = new ReportBuilder(source.node());
+    adoption.resume(observe());
   }
 
   /** Everything that is done once a second, and whenever something changes. */
@@ -100,19 +102,20 @@ public final class Agent {
     part(this::configure);
     part(() -> loadBalancers = programs.loadBalancers());
     part(this::watchKubeVip);
-    part(keep::look); // before keepalived gives the addresses up
-    Look look = look(); // one for all rules, because it takes a sixth of the agent's CPU time
-    vrrp = look.keepalived().vrrp();
-    part(() -> executor.carryOut(retirement.next(look, machine.label())));
-    part(() -> executor.carryOut(guard.next(look)));
-    part(() -> executor.carryOut(kubeVip.next(look, machine.label())));
-    part(() -> sources.look(look.links()));
-    part(() -> lend(look));
-    part(() -> redirect.next(look));
-    part(() -> standIn(redirect.standsIn(look)));
-    part(() -> executor.carryOut(strays.next(look, guard.fault())));
-    part(() -> executor.carryOut(reunion.next(look, guard.fault())));
-    return new Findings(report(look), look.backends(), host.acceptedTokens());
+    part(keep::observe); // before keepalived gives the addresses up
+    NodeSnapshot snapshot =
+        observe(); // one for all rules, because it takes a sixth of the agent's CPU time
+    vrrp = snapshot.keepalived().vrrp();
+    part(() -> executor.carryOut(retirement.next(snapshot, machine.label())));
+    part(() -> executor.carryOut(guard.next(snapshot)));
+    part(() -> executor.carryOut(kubeVip.next(snapshot, machine.label())));
+    part(() -> sources.observe(snapshot.links()));
+    part(() -> lend(snapshot));
+    part(() -> redirect.next(snapshot));
+    part(() -> standIn(redirect.standsIn(snapshot)));
+    part(() -> executor.carryOut(strays.next(snapshot, guard.fault())));
+    part(() -> executor.carryOut(reunion.next(snapshot, guard.fault())));
+    return new Findings(report(snapshot), snapshot.backends(), host.acceptedTokens());
   }
 
   /** On a busy node a part may take long, and keepalived may end in the meantime. */
@@ -144,9 +147,9 @@ public final class Agent {
     if (machine.files().active().exists()) {
       step(
           () -> {
-            Look look = look();
-            vrrp = look.keepalived().vrrp();
-            executor.carryOut(guard.next(look));
+            NodeSnapshot snapshot = observe();
+            vrrp = snapshot.keepalived().vrrp();
+            executor.carryOut(guard.next(snapshot));
           });
     }
   }
@@ -154,7 +157,7 @@ public final class Agent {
   private void watchKubeVip() {
     KeepalivedText active = machine.files().active();
     if (!active.isKeepalived()) {
-      kubeVip.look(
+      kubeVip.observe(
           active,
           machine.node().links(),
           machine.time().millis(),
@@ -176,16 +179,16 @@ public final class Agent {
   private void configure() {
     switch (configuration.next()) {
       // Now, because keepalived reads the files of new source addresses when it reloads.
-      case ACCEPTED -> sources.look(machine.node().links());
+      case ACCEPTED -> sources.observe(machine.node().links());
       case LEFT -> redirect.end();
       case NONE -> {}
     }
     configuration.reload();
   }
 
-  private void lend(Look look) {
-    executor.carryOut(takeover.next(look, guard.fault()));
-    executor.carryOut(adoption.next(look, source::servedElsewhere));
+  private void lend(NodeSnapshot snapshot) {
+    executor.carryOut(takeover.next(snapshot, guard.fault()));
+    executor.carryOut(adoption.next(snapshot, source::servedElsewhere));
   }
 
   /**
@@ -193,7 +196,7 @@ public final class Agent {
    * none.
    */
   public boolean await() {
-    return wait.look() || keep.look();
+    return wait.observe() || keep.observe();
   }
 
   /** Whether the configuration in force has work for {@link #await}. */
@@ -204,15 +207,15 @@ public final class Agent {
 
   /** kube-vip asks the load balancers the same before it announces an address by BGP. */
   private Optional<String> withheld() {
-    if (loadBalancers.values().stream().noneMatch(Answers::allowsRoute)) {
+    if (loadBalancers.values().stream().noneMatch(HttpResponses::allowsRoute)) {
       return Optional.of("FAULT");
     }
     return programs.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");
   }
 
-  private Look look() {
+  private NodeSnapshot observe() {
     KeepalivedText active = machine.files().active();
-    return new Look(
+    return new NodeSnapshot(
         machine.time().millis(),
         active,
         machine.files().waiting(),
@@ -236,19 +239,19 @@ public final class Agent {
     }
   }
 
-  private NodeReport report(Look look) {
-    if (look.millis() - kubeletRead >= KUBELET_MILLIS) {
-      kubeletRead = look.millis();
+  private NodeReport report(NodeSnapshot snapshot) {
+    if (snapshot.millis() - kubeletRead >= KUBELET_MILLIS) {
+      kubeletRead = snapshot.millis();
       kubelet = host.kubeletServer();
     }
-    if (look.millis() - socketsRead >= SOCKETS_MILLIS) {
-      socketsRead = look.millis();
+    if (snapshot.millis() - socketsRead >= SOCKETS_MILLIS) {
+      socketsRead = snapshot.millis();
       listening = machine.node().listening();
       speaksVrrp = machine.node().speaksVrrp();
     }
     return report.next(
-        look,
-        new Report.Facts(
+        snapshot,
+        new ReportBuilder.Facts(
             guard.fault(),
             configuration.refused(),
             redirect.problem(),

@@ -3,11 +3,11 @@ package dev.mainstay.operator.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.mainstay.operator.agent.node.ConfigFolder;
+import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.HostFiles;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.SourceWatch;
+import dev.mainstay.operator.agent.report.HostFiles;
+import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;

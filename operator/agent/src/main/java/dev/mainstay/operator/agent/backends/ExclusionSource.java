@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.rules.Answers;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import java.time.Duration;
 import java.util.Collections;
@@ -67,7 +67,7 @@ public final class ExclusionSource {
             .map(backend -> backend.address().getAddress().getHostAddress())
             .distinct()
             .map(host -> machine.node().ask(host, port, ExcludedNodes.PATH, TIMEOUT))
-            .flatMap(answer -> ExcludedNodes.parse(Answers.body(answer)).stream())
+            .flatMap(answer -> ExcludedNodes.parse(HttpResponses.body(answer)).stream())
             .toList();
     return answers.stream().filter(one -> Collections.frequency(answers, one) >= 2).findFirst();
   }

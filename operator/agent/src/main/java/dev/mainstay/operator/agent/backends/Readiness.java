@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.backends;
 
-import dev.mainstay.operator.agent.rules.Answers;
+import dev.mainstay.operator.agent.node.HttpResponses;
 
 /** What a health check says about the connections that an API server has. */
 enum Readiness {
@@ -23,7 +23,7 @@ enum Readiness {
    *     begins to shut down, and a server that has crashed has no connections
    */
   static Readiness of(String answer, boolean refused) {
-    if (Answers.ok(answer)) {
+    if (HttpResponses.ok(answer)) {
       return READY;
     }
     if (refused || answer.contains("[-]shutdown ") || answer.contains("is shutting down")) {

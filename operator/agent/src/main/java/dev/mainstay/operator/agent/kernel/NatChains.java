@@ -1,6 +1,5 @@
 package dev.mainstay.operator.agent.kernel;
 
-import dev.mainstay.operator.agent.rules.NatChain;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

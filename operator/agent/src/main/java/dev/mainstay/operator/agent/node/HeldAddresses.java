@@ -1,6 +1,5 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Link;
 import dev.mainstay.operator.agent.rules.Vip;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Link;
 import dev.mainstay.operator.protocol.net.AddressText;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.ArrayList;
@@ -49,7 +47,7 @@ final class Links {
   /** The JDK lists the addresses in the reverse order of the kernel. */
   private static List<String> addresses(NetworkInterface nic) {
     List<String> texts = new ArrayList<>();
-    for (InterfaceAddress address : nic.getInterfaceAddresses().reversed()) {
+    for (var address : nic.getInterfaceAddresses().reversed()) {
       InetAddress ip = address.getAddress();
       if (!(ip instanceof Inet6Address && ip.isLinkLocalAddress())) {
         texts.add(AddressText.of(ip) + "/" + address.getNetworkPrefixLength());

@@ -1,10 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
-import dev.mainstay.operator.agent.rules.Bridge;
-import dev.mainstay.operator.agent.rules.Link;
-import dev.mainstay.operator.agent.rules.NatChain;
-import dev.mainstay.operator.agent.rules.Sockets;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -134,7 +131,7 @@ public final class LocalNode implements Node {
 
   @Override
   public List<Link> links() {
-    return Bridge.withoutCopies(Links.read());
+    return Link.withoutCopies(Links.read());
   }
 
   @Override
@@ -203,12 +200,12 @@ public final class LocalNode implements Node {
       SocketList.read(
           Path.of(file),
           line -> {
-            OptionalInt port = Sockets.listening(line);
+            OptionalInt port = ProcNet.listening(line);
             port.ifPresent(ports::add);
             return port.isPresent();
           });
     }
-    return Sockets.reported(ports);
+    return ProcNet.reported(ports);
   }
 
   @Override
@@ -217,7 +214,7 @@ public final class LocalNode implements Node {
     SocketList.read(
         Path.of("/proc/net/raw"),
         line -> {
-          found.set(Sockets.speaksVrrp(line));
+          found.set(ProcNet.speaksVrrp(line));
           return !found.get();
         });
     return found.get();

@@ -1,7 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Link;
-import dev.mainstay.operator.agent.rules.NatChain;
+import dev.mainstay.operator.agent.kernel.NatChain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

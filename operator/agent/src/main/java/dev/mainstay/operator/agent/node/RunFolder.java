@@ -1,9 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Keepalived;
-import dev.mainstay.operator.agent.rules.Keepalived.Task;
+import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.VrrpState;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +40,7 @@ public final class RunFolder {
     return folder;
   }
 
-  Path fifo() {
+  public Path fifo() {
     return folder.resolve("notify.fifo");
   }
 
@@ -119,11 +117,11 @@ public final class RunFolder {
   }
 
   /** Tells the entrypoint that keepalived may start. It then removes both files. */
-  void free() throws IOException {
+  public void free() throws IOException {
     Files.writeString(folder.resolve("free"), "");
   }
 
-  boolean isFree() {
+  public boolean isFree() {
     return Files.exists(folder.resolve("free"));
   }
 
@@ -195,7 +193,7 @@ public final class RunFolder {
   }
 
   /** Writes the file as a whole, or in place if there is no room for a second one. */
-  void remember(String address, VrrpState state) throws IOException {
+  public void remember(String address, VrrpState state) throws IOException {
     Path file = folder.resolve("vrrp").resolve(address);
     Path whole = folder.resolve("vrrp.new");
     String line = state.name() + " " + state.since();
@@ -219,7 +217,7 @@ public final class RunFolder {
    * Tells keepalived whether the node has lost a source address. Returns whether that is news. The
    * file is changed in place, so it needs no room and is never empty.
    */
-  boolean sourceLost(String address, boolean lost) throws IOException {
+  public boolean sourceLost(String address, boolean lost) throws IOException {
     Path file = folder.resolve("source-" + address);
     String before = read(file);
     String now = lost ? "1\n" : "0\n";
@@ -238,7 +236,7 @@ public final class RunFolder {
   }
 
   /** Null if the file does not exist or cannot be read. */
-  static @Nullable String read(Path file) {
+  public static @Nullable String read(Path file) {
     // The agent reads twenty files a second, and Files.readString runs much more code for each.
     try (var in = new FileInputStream(file.toFile())) {
       var text = new StringBuilder();

@@ -24,7 +24,7 @@ public record Vip(String cidr, String nic) {
     return cidr.indexOf(':') < 0;
   }
 
-  static String withoutLength(String cidr) {
+  public static String withoutLength(String cidr) {
     int slash = cidr.indexOf('/');
     return slash < 0 ? cidr : cidr.substring(0, slash);
   }

@@ -25,7 +25,7 @@ public record Vrrp(
     peers = List.copyOf(peers);
   }
 
-  boolean ipv4() {
+  public boolean ipv4() {
     return source.indexOf(':') < 0;
   }
 }

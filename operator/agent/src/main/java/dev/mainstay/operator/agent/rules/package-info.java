@@ -1,6 +1,5 @@
 /**
- * What the node agent decides. Each rule takes what the agent sees of its node and returns actions;
- * it changes nothing itself.
+ * The configuration of the node, as the agent reads it.
  */
 @NullMarked
 package dev.mainstay.operator.agent.rules;

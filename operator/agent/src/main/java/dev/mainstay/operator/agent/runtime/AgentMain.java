@@ -1,19 +1,19 @@
 package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
+import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.kernel.LinuxArp;
-import dev.mainstay.operator.agent.node.ArpWatch;
-import dev.mainstay.operator.agent.node.ConfigFolder;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.HostFiles;
 import dev.mainstay.operator.agent.node.LocalNode;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
-import dev.mainstay.operator.agent.node.SourceWatch;
-import dev.mainstay.operator.agent.node.StateReader;
 import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.agent.pages.NodePages;
 import dev.mainstay.operator.agent.pages.PageServer;
+import dev.mainstay.operator.agent.report.ArpWatch;
+import dev.mainstay.operator.agent.report.HostFiles;
+import dev.mainstay.operator.agent.watchdog.NotifyFifoReader;
+import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReportWriter;
@@ -160,7 +160,7 @@ public final class AgentMain {
 
   /** The end of the FIFO tells that keepalived may have died, so nobody has to keep looking. */
   private void readStates() throws IOException {
-    var reader = new StateReader(machine);
+    var reader = new NotifyFifoReader(machine);
     while (true) {
       reader.readToEnd();
       closed = clock.millis();

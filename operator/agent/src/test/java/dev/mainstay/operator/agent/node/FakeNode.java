@@ -1,9 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Bridge;
-import dev.mainstay.operator.agent.rules.Held;
-import dev.mainstay.operator.agent.rules.Link;
-import dev.mainstay.operator.agent.rules.NatChain;
+import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +20,7 @@ import java.util.TreeSet;
  * which the command {@code ip} changes.
  */
 public final class FakeNode implements Node, Time {
-  private final List<Held> held = new ArrayList<>();
+  private final List<InterfaceAddress> held = new ArrayList<>();
 
   /** Commands that changed something, and signals, in order. */
   public final List<String> done = new ArrayList<>();
@@ -53,13 +50,13 @@ public final class FakeNode implements Node, Time {
   public String date = "2026-01-01";
 
   /** How often the neighbours were asked. */
-  int asked;
+  public int asked;
 
   private long millis;
 
   public FakeNode() {
-    held.add(new Held("lo", "127.0.0.1/8", ""));
-    held.add(new Held("eth0", "192.0.2.11/24", ""));
+    held.add(new InterfaceAddress("lo", "127.0.0.1/8", ""));
+    held.add(new InterfaceAddress("eth0", "192.0.2.11/24", ""));
   }
 
   public Machine machine(Path run) throws IOException {
@@ -68,7 +65,7 @@ public final class FakeNode implements Node, Time {
 
   /** Adds an address, as people do by hand. */
   public void add(String cidr, String nic) {
-    held.add(new Held(nic, cidr, ""));
+    held.add(new InterfaceAddress(nic, cidr, ""));
   }
 
   /** Addresses besides the node's own ones, each with its interface. */
@@ -107,7 +104,7 @@ public final class FakeNode implements Node, Time {
     boolean known = held.removeIf(h -> h.cidr().equals(cidr) && h.nic().equals(nic));
     if (!command.get(2).equals("del")) {
       String label = command.contains("label") ? command.getLast() : "";
-      held.add(new Held(nic, cidr, label));
+      held.add(new InterfaceAddress(nic, cidr, label));
       return true;
     }
     return known;
@@ -115,7 +112,7 @@ public final class FakeNode implements Node, Time {
 
   private String show() {
     var text = new StringBuilder();
-    for (Held h : held) {
+    for (InterfaceAddress h : held) {
       text.append(
           "1: %s    inet %s scope global %s\\       valid_lft forever preferred_lft forever%n"
               .formatted(h.nic(), h.cidr(), h.label().isEmpty() ? h.nic() : h.label()));
@@ -151,7 +148,7 @@ public final class FakeNode implements Node, Time {
   public List<Link> links() {
     Map<String, List<String>> byNic = new TreeMap<>();
     held.forEach(h -> byNic.computeIfAbsent(h.nic(), nic -> new ArrayList<>()).add(h.cidr()));
-    return Bridge.withoutCopies(
+    return Link.withoutCopies(
         byNic.entrySet().stream()
             .map(
                 nic ->

@@ -2,7 +2,6 @@ package dev.mainstay.operator.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.rules.Link;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

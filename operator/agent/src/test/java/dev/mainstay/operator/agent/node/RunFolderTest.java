@@ -3,8 +3,6 @@ package dev.mainstay.operator.agent.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.mainstay.operator.agent.rules.Keepalived;
-import dev.mainstay.operator.agent.rules.VrrpState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.dataplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.rules.Answers;
+import dev.mainstay.operator.agent.node.HttpResponses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class HealthCheckTokenTest {
 
     // Then
     assertThat(output).contains("\"backendsUp\":3");
-    assertThat(Answers.hasUnusualCheck(output)).isEqualTo(told);
+    assertThat(HttpResponses.hasUnusualCheck(output)).isEqualTo(told);
   }
 
   /**

@@ -1,0 +1,37 @@
+package dev.mainstay.operator.agent.action;
+
+import dev.mainstay.operator.agent.rules.Vip;
+import java.util.List;
+
+/** One change of the node. */
+public sealed interface Action {
+  /**
+   * This node answers for an address for some seconds. It is added to lo, because keepalived
+   * removes it from its own interface when it starts or reloads. The kernel removes it when the
+   * time is over, so nothing remains if the agent dies. An address that is announced by BGP is
+   * added again without an end.
+   */
+  record Lend(String cidr, int seconds) implements Action {}
+
+  /** Adds an address without a lifetime. {@code options}: as the command ip understands them. */
+  record Add(String cidr, String nic, List<String> options) implements Action {}
+
+  /** Tells the neighbours that this node has the address. */
+  record Announce(String address, String nic) implements Action {}
+
+  /** Removes a lent address from lo. It may be gone already. */
+  record Return(String cidr) implements Action {}
+
+  /** Moves a lent address from lo to its interface, where it stays as an ordinary address. */
+  record Settle(Vip vip) implements Action {}
+
+  record Remove(AddressSelection selection, String reason) implements Action {}
+
+  /** {@code name}: as the command kill understands it. */
+  record Signal(long pid, String name) implements Action {}
+
+  /** Empties the file into which keepalived writes the data that the agent asked for. */
+  record ClearAnswer() implements Action {}
+
+  record Log(String message) implements Action {}
+}

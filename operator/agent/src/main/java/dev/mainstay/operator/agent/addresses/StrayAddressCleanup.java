@@ -1,0 +1,51 @@
+package dev.mainstay.operator.agent.addresses;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.Remove;
+import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
+import dev.mainstay.operator.agent.rules.Vip;
+import java.util.List;
+
+/**
+ * Removes a virtual IP that the kernel has although keepalived works and does not hold it. Somebody
+ * added it by hand, or it stayed after a failure. Some clients of the real holder would reach this
+ * node.
+ */
+public final class StrayAddressCleanup {
+  private static final int PATIENCE_MILLIS = 3000;
+  private static final long NEVER = -1;
+
+  private long since = NEVER;
+
+  /** {@code fault}: why keepalived does not work; empty text if it does. */
+  public List<Action> next(NodeSnapshot snapshot, String fault) {
+    List<Vip> strays =
+        // No other node could serve the address of a single one.
+        fault.isEmpty() && snapshot.active().hasPeers()
+            ? snapshot.active().instances().stream().filter(vip -> isStray(snapshot, vip)).toList()
+            : List.of();
+    if (strays.isEmpty()) {
+      since = NEVER;
+      return List.of();
+    }
+    if (since == NEVER) {
+      since = snapshot.millis();
+    }
+    if (!snapshot.hasPassed(PATIENCE_MILLIS, since)) {
+      return List.of();
+    }
+    since = NEVER;
+    return strays.stream()
+        .<Action>map(
+            vip ->
+                new Remove(
+                    new AddressSelection.Strays(vip.address()), "keepalived does not hold it"))
+        .toList();
+  }
+
+  private static boolean isStray(NodeSnapshot snapshot, Vip vip) {
+    String state = snapshot.state(vip).name();
+    return (state.equals("BACKUP") || state.equals("FAULT")) && snapshot.has(vip);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.mainstay.operator.agent.addresses;
+
+import static dev.mainstay.operator.protocol.config.ConfigWord.address;
+import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
+import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
+import static dev.mainstay.operator.protocol.config.ConfigWord.word;
+
+import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.ConfigWord;
+import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Text for nftables that counts the VRRP advertisements of the other nodes. Java cannot open a raw
+ * socket. The rule comes after those of a firewall, so it counts what keepalived would receive.
+ */
+public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
+  private static final Pattern HEARD = Pattern.compile("packets [1-9]");
+
+  public VrrpCounters {
+    instances = instances.stream().filter(v -> v.ipv4() && !v.peers().isEmpty()).toList();
+  }
+
+  public String name() {
+    return "mainstay_" + slot.number() + "_vrrp";
+  }
+
+  private ConfigWord table() {
+    return joined(word("mainstay_"), whole(slot.number()), word("_vrrp"));
+  }
+
+  public String create() {
+    var file = new ConfigWriter();
+    file.line(word("table ip"), table());
+    file.line(word("delete table ip"), table());
+    file.block(
+        () -> {
+          file.block(() -> {}, word("counter heard"));
+          file.block(
+              () -> {
+                file.line(word("type filter hook input priority 300; policy accept;"));
+                instances.forEach(vrrp -> count(file, vrrp));
+              },
+              word("chain input"));
+        },
+        word("table ip"),
+        table());
+    return file.text();
+  }
+
+  /** The second byte of an advertisement is the router id; the first one ends with its type, 1. */
+  private static void count(ConfigWriter file, Vrrp vrrp) {
+    for (String peer : vrrp.peers()) {
+      file.line(
+          word("ip protocol 112 ip saddr"),
+          address(InetAddress.ofLiteral(peer)),
+          word("@th,4,4 1 @th,8,8"),
+          whole(vrrp.routerId()),
+          word("counter name heard"));
+    }
+  }
+
+  /** {@code listing}: output of {@code nft list table}. */
+  public static boolean heard(String listing) {
+    return HEARD.matcher(listing).find();
+  }
+}

@@ -1,0 +1,50 @@
+package dev.mainstay.operator.agent.handover;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.Add;
+import dev.mainstay.operator.agent.action.Action.Remove;
+import dev.mainstay.operator.agent.action.Action.Return;
+import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.node.InterfaceAddress;
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.agent.rules.Vip;
+import java.util.List;
+
+/**
+ * How a node has a virtual IP between the end of keepalived and the start of kube-vip. No other
+ * node could take over, so the address has no lifetime.
+ *
+ * <p>It is on lo, where neither program touches it. With {@code arp_ignore=1} the kernel answers
+ * ARP only for addresses of the interface that is asked. So there is a copy on that interface, with
+ * another prefix length than both programs use.
+ *
+ * @param slot the number of the endpoint's ports
+ */
+public record AddressBridge(int slot) {
+  private String label() {
+    return "lo:keep" + slot;
+  }
+
+  public Action begin(String address) {
+    return new Add(address + "/32", "lo", List.of("label", label()));
+  }
+
+  /** Only after keepalived has ended, because it takes an address of any length for its own. */
+  public Action answerArp(String address, String nic) {
+    return new Add(Link.bridgeCopy(address), nic, List.of("noprefixroute"));
+  }
+
+  public List<Action> end(String address, String reason) {
+    return List.of(
+        new Remove(new AddressSelection.Exactly(Link.bridgeCopy(address)), reason),
+        new Return(address + "/32"));
+  }
+
+  /** The addresses that an earlier process of the agent has kept. */
+  public List<String> among(List<InterfaceAddress> held) {
+    return held.stream()
+        .filter(one -> one.label().equals(label()))
+        .map(one -> Vip.withoutLength(one.cidr()))
+        .toList();
+  }
+}

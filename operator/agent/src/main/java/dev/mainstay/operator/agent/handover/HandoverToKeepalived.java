@@ -1,0 +1,114 @@
+package dev.mainstay.operator.agent.handover;
+
+import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.addresses.HolderCheck;
+import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
+import dev.mainstay.operator.agent.addresses.VrrpListener;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.agent.rules.Vrrp;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the virtual IPs while another program has them, and tells keepalived's entrypoint when
+ * keepalived may start.
+ */
+public final class HandoverToKeepalived {
+  private static final int LISTENING_MILLIS = 1000;
+
+  private final Machine machine;
+  private final RunFolder files;
+  private final HolderCheck holders;
+  private final ActionExecutor executor;
+  private KeepalivedText awaited = KeepalivedText.NONE;
+  private @Nullable VrrpListener ear;
+  private long listened;
+
+  public HandoverToKeepalived(Machine machine, HolderCheck holders, ActionExecutor executor) {
+    this.machine = machine;
+    this.files = machine.files();
+    this.holders = holders;
+    this.executor = executor;
+  }
+
+  /** Takes one look. Returns false if keepalived waits for nothing. */
+  public boolean observe() {
+    KeepalivedText active = files.active();
+    if (!active.awaits() || !files.waiting() || files.isFree()) {
+      end();
+      return false;
+    }
+    if (!active.equals(awaited)) {
+      end();
+      awaited = active;
+      ear = new VrrpListener(machine, active.vrrp());
+    }
+    // Listening starts a process. So while the other program is there, once a second is enough.
+    boolean managed = managed(active);
+    if (!managed || machine.time().millis() - listened >= LISTENING_MILLIS) {
+      listened = machine.time().millis();
+      if (ear != null && ear.heard()) {
+        start("another node speaks VRRP already");
+        return false;
+      }
+    }
+    if (managed || answersArp(active) || answersArp(active)) {
+      return true;
+    }
+    executor.carryOut(StartupBridge.bridge(active));
+    start("nobody has the virtual IP any more");
+    return false;
+  }
+
+  /** Whether this node has an address, or the other program runs on any node. */
+  private boolean managed(KeepalivedText active) {
+    int port = active.awaitedPort().orElse(0);
+    return active.vrrp().stream().anyMatch(holders::has)
+        || (port > 0
+            && active.vrrp().stream()
+                .flatMap(HandoverToKeepalived::nodes)
+                .distinct()
+                .anyMatch(host -> machine.node().listens(host, port)));
+  }
+
+  /**
+   * Asked twice, because a packet may get lost. A network on which nobody answers counts only if no
+   * other one works, or its fault would keep the other addresses from starting.
+   */
+  private boolean answersArp(KeepalivedText active) {
+    boolean free = false;
+    for (Vrrp vrrp : active.vrrp()) {
+      Neighbours answers = holders.neighbours(vrrp);
+      if (!answers.owners().isEmpty()) {
+        return true;
+      }
+      free |= !answers.taken(vrrp);
+    }
+    return !free;
+  }
+
+  private static Stream<String> nodes(Vrrp vrrp) {
+    return Stream.concat(Stream.of(vrrp.source()), vrrp.peers().stream());
+  }
+
+  private void start(String reason) {
+    machine.log().accept(reason + ": keepalived may start");
+    try {
+      files.free();
+    } catch (IOException e) {
+      machine.log().accept("keepalived cannot be told to start: " + e.getMessage());
+    }
+    end();
+  }
+
+  private void end() {
+    if (ear != null) {
+      ear.close();
+      ear = null;
+    }
+    awaited = KeepalivedText.NONE;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.mainstay.operator.agent.node;
+
+import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the agent sees of its node at one moment.
+ *
+ * @param millis a clock that never jumps
+ * @param active the configuration that keepalived runs
+ * @param waiting whether keepalived has not started, because another program has the virtual IPs
+ * @param states last reported state by virtual IP
+ * @param loadBalancers by name
+ */
+public record NodeSnapshot(
+    long millis,
+    KeepalivedText active,
+    boolean waiting,
+    Map<String, VrrpState> states,
+    Keepalived keepalived,
+    List<Link> links,
+    Map<String, LoadBalancer> loadBalancers) {
+
+  /** Rounds begin at full seconds, but take their looks some milliseconds earlier or later. */
+  private static final int JITTER_MILLIS = 50;
+
+  public NodeSnapshot {
+    states = Map.copyOf(states);
+    links = List.copyOf(links);
+    loadBalancers = Map.copyOf(loadBalancers);
+  }
+
+  public VrrpState state(Vip vip) {
+    return states.getOrDefault(vip.address(), new VrrpState("INIT", ""));
+  }
+
+  /** Whether a load balancer of this node answers. */
+  public boolean balanced() {
+    return loadBalancers.values().stream().anyMatch(LoadBalancer::healthy);
+  }
+
+  /** API servers that work, according to the load balancer that reaches more of them. */
+  public int backends() {
+    return loadBalancers.values().stream().mapToInt(LoadBalancer::backendsUp).max().orElse(0);
+  }
+
+  /**
+   * Whether an interface has the address. On lo, only addresses count that belong there: the agent
+   * lends others there.
+   */
+  public boolean has(Vip vip) {
+    return has(links, vip);
+  }
+
+  public static boolean has(List<Link> links, Vip vip) {
+    return links.stream()
+        .anyMatch(link -> link.loopback() == vip.routed() && link.has(vip.address()));
+  }
+
+  /** Whether this node answers for the address until its keepalived does. */
+  public boolean lends(Vip vip) {
+    return links.stream()
+        .anyMatch(link -> link.loopback() && link.addresses().contains(vip.cidr()));
+  }
+
+  /**
+   * Whether this time has passed since an earlier look. Waiting for the last milliseconds would
+   * cost a round.
+   */
+  public boolean hasPassed(long time, long since) {
+    return millis - since >= time - JITTER_MILLIS;
+  }
+}

@@ -1,0 +1,46 @@
+package dev.mainstay.operator.agent.node;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+
+/** Reads the kernel's lists of sockets, {@code /proc/net/tcp} and its siblings. */
+public final class ProcNet {
+  /** Ports from here on are node ports and ports of outgoing connections. */
+  private static final int FIRST_NODE_PORT = 30000;
+
+  private static final int MOST = 256;
+  private static final String LISTENS = "0A";
+
+  /** IP protocol number of VRRP. For raw sockets the kernel shows it in place of the port. */
+  private static final int VRRP = 112;
+
+  private ProcNet() {}
+
+  /**
+   * The port of a line if the socket listens. The kernel lists listening sockets before all others,
+   * so readers may stop at the first other one.
+   */
+  public static OptionalInt listening(String line) {
+    String[] words = line.strip().split(" +", 5);
+    return words.length > 3 && words[3].equals(LISTENS) ? port(words) : OptionalInt.empty();
+  }
+
+  /** Whether a line of {@code /proc/net/raw} is a socket for VRRP. */
+  public static boolean speaksVrrp(String line) {
+    return port(line.strip().split(" +", 5)).equals(OptionalInt.of(VRRP));
+  }
+
+  /** Ports for the report, in ascending order. */
+  public static List<Integer> reported(Collection<Integer> ports) {
+    return new TreeSet<>(ports).headSet(FIRST_NODE_PORT).stream().limit(MOST).toList();
+  }
+
+  private static OptionalInt port(String[] words) {
+    int colon = words.length > 1 ? words[1].lastIndexOf(':') : -1;
+    return colon < 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(Integer.parseInt(words[1].substring(colon + 1), 16));
+  }
+}

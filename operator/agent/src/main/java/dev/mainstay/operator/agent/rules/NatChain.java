@@ -1,4 +1,0 @@
-package dev.mainstay.operator.agent.rules;
-
-/** A base chain of nftables with the type nat. Family and hook have the names that nft uses. */
-public record NatChain(String family, String table, String name, String hook, int priority) {}

@@ -1,0 +1,43 @@
+package dev.mainstay.operator.agent.watchdog;
+
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.agent.rules.Vrrp;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Detects that the node has lost an address from which it speaks VRRP. A backup without this
+ * address hears no holder any more and would take the virtual IP.
+ */
+public final class SourceLoss {
+  /**
+   * An address that is back counts after this time. The holder's kernel asks for the address by ARP
+   * once a second, and sends no advertisement before it has an answer.
+   */
+  private static final int SETTLE_MILLIS = 2000;
+
+  private final Map<String, Long> lastMissing = new HashMap<>();
+
+  /**
+   * For each IPv4 source address of the configuration, whether it counts as lost. That is also so
+   * if it has moved to another interface, for example to a new bridge, because keepalived goes on
+   * listening on the old one.
+   */
+  public Map<String, Boolean> next(KeepalivedText active, List<Link> links, long millis) {
+    Map<String, Boolean> lost = new TreeMap<>();
+    for (Vrrp vrrp : active.vrrp()) {
+      if (!vrrp.ipv4() || vrrp.source().isEmpty()) {
+        continue;
+      }
+      if (links.stream().noneMatch(l -> l.name().equals(vrrp.nic()) && l.has(vrrp.source()))) {
+        lastMissing.put(vrrp.source(), millis);
+      }
+      Long missing = lastMissing.get(vrrp.source());
+      lost.put(vrrp.source(), missing != null && millis - missing < SETTLE_MILLIS);
+    }
+    return lost;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.mainstay.operator.agent.watchdog;
+
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Node;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Tells keepalived within milliseconds when the node loses an address from which it speaks VRRP.
+ *
+ * <p>With the profile Fast, a backup takes over 150 ms after the last advertisement that it heard.
+ * An ordinary thread of a saturated node may wait longer for a core. So this one and its child have
+ * the real-time priority of keepalived.
+ */
+public final class SourceWatch {
+  private static final String PRIORITY = "10";
+
+  private final Machine machine;
+  private final Node node;
+  private final Consumer<List<Link>> listener;
+  private final SourceLoss loss = new SourceLoss();
+  private boolean excluded;
+
+  public SourceWatch(Machine machine) {
+    this(machine, links -> {});
+  }
+
+  /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
+  public SourceWatch(Machine machine, Consumer<List<Link>> listener) {
+    this.listener = listener;
+    this.machine = machine;
+    this.node = machine.node();
+  }
+
+  /** Also called once a second, because the configuration may have changed. */
+  public synchronized void observe(List<Link> links) {
+    if (links.isEmpty()) {
+      return; // a look that failed says nothing
+    }
+    loss.next(machine.files().active(), links, machine.time().millis()).forEach(this::tell);
+    listener.accept(links);
+  }
+
+  /** An excluded node must not hold an address either. The same files tell keepalived that. */
+  public synchronized void exclude(boolean now) {
+    if (now != excluded) {
+      excluded = now;
+      observe(node.links());
+    }
+  }
+
+  private void tell(String address, boolean lost) {
+    try {
+      if (machine.files().sourceLost(address, lost || excluded)) {
+        String state = lost ? "gone" : excluded ? "not used while this node is excluded" : "back";
+        machine.log().accept("%s, which keepalived speaks from, is %s".formatted(address, state));
+      }
+    } catch (IOException e) {
+      machine.log().accept("keepalived cannot be told about %s: %s".formatted(address, e));
+    }
+  }
+
+  /** Looks whenever an address changes. Returns if the kernel cannot be watched any more. */
+  public void run() throws IOException {
+    Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+    // Children of this thread would inherit the priority, so they get an ordinary one.
+    var _ = node.run("chrt", "--reset-on-fork", "--rr", "--pid", PRIORITY, thread.toString());
+    Process monitor = new ProcessBuilder("ip", "-o", "monitor", "address").start();
+    var _ = node.run("chrt", "--rr", "--pid", PRIORITY, Long.toString(monitor.pid()));
+    try (BufferedReader changes = monitor.inputReader(StandardCharsets.UTF_8)) {
+      while (changes.readLine() != null) {
+        while (changes.ready()) {
+          var _ = changes.readLine(); // one look serves for all of them
+        }
+        observe(node.links());
+      }
+    } finally {
+      monitor.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mainstay.operator.agent.addresses;
+
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.loadBalancer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.Announce;
+import dev.mainstay.operator.agent.node.SnapshotBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * When a holder announces its address again after a network failure. The e2e tests check how other
+ * hosts react.
+ */
+class ReannouncementTest {
+  private static final String IPV6 = "# mainstay instance address=2001:db8::100/128 interface=eth0";
+
+  @ParameterizedTest(name = "{0} with {1} API servers, {2}: {3} announcements")
+  @CsvSource({
+    "MASTER, 3 3 3, '', 0",
+    "MASTER, 3 1 1 1, '', 0",
+    "MASTER, 3 1 1 3 3 3, '', 1",
+    "MASTER, 3 1 2 3 3, '', 2",
+    "MASTER, 3 0 0 1, '', 1",
+    "MASTER, 1 3 3, '', 1",
+    "MASTER, 3 silent silent 3 3, '', 0",
+    "BACKUP, 3 1 3, '', 0",
+    "FAULT, 3 1 3, '', 0",
+    "MASTER, 3 1 3, keepalived is not running, 0"
+  })
+  void holderAnnouncesAddressWhenApiServerIsReachableAgain(
+      String state, String rounds, String fault, int announcements) {
+    // Given
+    var reunion = new Reannouncement();
+
+    // When
+    List<Action> actions = new ArrayList<>();
+    for (String round : rounds.split(" ", -1)) {
+      SnapshotBuilder snapshot = at(0).line(IPV6).state(state);
+      actions.addAll(
+          reunion.next(
+              (round.equals("silent")
+                      ? snapshot.loadBalancers(loadBalancer(false, 0))
+                      : snapshot.loadBalancers(loadBalancer(true, Integer.parseInt(round))))
+                  .observe(),
+              fault));
+    }
+
+    // Then
+    assertThat(actions.stream().filter(Announce.class::isInstance))
+        .hasSize(announcements)
+        .allMatch(new Announce(ADDRESS, "eth0")::equals);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mainstay.operator.agent.handover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.addresses.HolderCheck;
+import dev.mainstay.operator.agent.node.FakeNode;
+import dev.mainstay.operator.agent.node.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The last holder answers for a virtual IP between the end of keepalived and kube-vip. */
+class HandoverToKubeVipTest {
+  private static final String INSTANCE =
+      """
+      # mainstay endpoint=main node=cp-1 generation=1
+      # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
+      """;
+
+  private static final String KEEP =
+      INSTANCE + "# mainstay keep address=192.0.2.100/32 interface=eth0 source=192.0.2.11\n";
+
+  @TempDir private Path run;
+  private final FakeNode node = new FakeNode();
+  private HandoverToKubeVip keep;
+
+  @BeforeEach
+  void setUp() throws IOException {
+    keep = start();
+    Files.writeString(run.resolve("keepalived.conf"), KEEP);
+  }
+
+  private HandoverToKubeVip start() throws IOException {
+    Machine machine = node.machine(run);
+    return new HandoverToKubeVip(
+        machine, new HolderCheck(machine, () -> {}), new ActionExecutor(machine));
+  }
+
+  @Test
+  void nodeAnswersBeforeKeepalivedEndsAndAfterwards() throws IOException {
+    // Given
+    Files.writeString(run.resolve("keepalived.pid"), "10");
+    node.processes.put(10L, 'S');
+    node.add("192.0.2.100/32", "eth0");
+
+    // Then
+    assertThat(keep.observe()).isTrue();
+    assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0", "192.0.2.100/32 lo");
+    node.signal(10, "TERM");
+    node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
+    assertAnswers();
+  }
+
+  @Test
+  void itStopsWhenKubeVipOfAnotherNodeHasTheAddress() {
+    // Given
+    assertAnswers();
+
+    // When
+    node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:12"));
+
+    // Then
+    assertStopped();
+  }
+
+  @Test
+  void itStopsWhenKubeVipOfThisNodeHasTheAddress() {
+    // Given
+    assertAnswers();
+
+    // When
+    node.add("192.0.2.100/32", "eth0");
+
+    // Then
+    assertThat(keep.observe()).isFalse();
+    assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0");
+  }
+
+  @Test
+  void itStopsWhenTheOperatorSaysSo() throws IOException {
+    // Given
+    assertAnswers();
+
+    // When
+    Files.writeString(run.resolve("keepalived.conf"), INSTANCE);
+
+    // Then
+    assertStopped();
+  }
+
+  @Test
+  void itGoesOnAfterTheAgentWasRestarted() throws IOException {
+    // Given
+    assertAnswers();
+
+    // When
+    keep = start();
+
+    // Then
+    assertAnswers();
+  }
+
+  @Test
+  void itStopsIfTheOperatorSaidSoWhileTheAgentWasDead() throws IOException {
+    // Given
+    assertAnswers();
+    Files.writeString(run.resolve("keepalived.conf"), INSTANCE);
+
+    // When
+    keep = start();
+
+    // Then
+    assertStopped();
+  }
+
+  private void assertAnswers() {
+    assertThat(keep.observe()).isTrue();
+    assertThat(node.addresses())
+        .containsExactlyInAnyOrder("192.0.2.100/32 lo", "192.0.2.100/31 eth0");
+    assertThat(node.done).noneMatch(command -> command.contains("valid_lft"));
+  }
+
+  /** It must not begin again when nobody answers for a moment. */
+  private void assertStopped() {
+    assertThat(keep.observe()).isFalse();
+    node.neighbours.clear();
+    node.sleep(5000);
+    assertThat(keep.observe()).isFalse();
+    assertThat(node.addresses()).isEmpty();
+  }
+}

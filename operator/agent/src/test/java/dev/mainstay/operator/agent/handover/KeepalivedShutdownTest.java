@@ -1,0 +1,57 @@
+package dev.mainstay.operator.agent.handover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.Remove;
+import dev.mainstay.operator.agent.action.Action.Signal;
+import dev.mainstay.operator.agent.node.SnapshotBuilder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** keepalived ends when the node changes to kube-vip. */
+class KeepalivedShutdownTest {
+  private static final String KUBE_VIP =
+      """
+      # mainstay endpoint=main node=cp-1 generation=8
+      # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
+      """;
+
+  private final KeepalivedShutdown retirement = new KeepalivedShutdown();
+
+  @Test
+  void keepalivedGoesOnWhileItsConfigurationIsInForce() {
+    assertThat(retirement.next(SnapshotBuilder.at(0).observe(), ":ms0")).isEmpty();
+  }
+
+  @Test
+  void keepalivedIsToldToStopOnce() {
+    assertThat(signals(0, "SS")).containsExactly(new Signal(10, "TERM"));
+    assertThat(signals(1000, "SS")).isEmpty();
+    assertThat(signals(2000, "--")).isEmpty();
+  }
+
+  @Test
+  void keepalivedThatHangsIsKilledAndItsAddressesRemoved() {
+    // Given
+    assertThat(signals(0, "TT")).isNotEmpty();
+
+    // When
+    List<Action> actions = next(3000, "TT");
+
+    // Then
+    assertThat(actions)
+        .filteredOn(Signal.class::isInstance)
+        .containsExactly(new Signal(11, "KILL"), new Signal(10, "KILL"));
+    assertThat(actions).last().isInstanceOf(Remove.class);
+  }
+
+  private List<Action> signals(long millis, String processes) {
+    return next(millis, processes).stream().filter(Signal.class::isInstance).toList();
+  }
+
+  private List<Action> next(long millis, String processes) {
+    return retirement.next(
+        SnapshotBuilder.at(millis).text(KUBE_VIP).processes(processes).observe(), ":ms0");
+  }
+}

@@ -1,0 +1,49 @@
+package dev.mainstay.operator.agent.redirect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.addresses.VrrpCounters;
+import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.testing.Golden;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Texts for nftables. Cases: {@code src/test/resources/golden/nftables}. */
+class RedirectTableTest {
+  private static final Vrrp VRRP =
+      new Vrrp("192.0.2.100", "eth0", "192.0.2.11", 51, 254, 100, List.of("192.0.2.12"));
+
+  private final RedirectTable table = new RedirectTable(new PortSlot(1));
+
+  @Test
+  void writesTables() throws IOException {
+    // Given
+    Golden golden = Golden.of("nftables", "slot-1");
+
+    // Then
+    golden.expect("redirect.nft", table.create(6443, true));
+    golden.expect("vrrp.nft", new VrrpCounters(new PortSlot(1), List.of(VRRP)).create());
+    golden.expectNoOtherFiles();
+  }
+
+  /** One line is one transaction, so the entry is never missing. */
+  @Test
+  void entriesAreReplacedInOneLine() {
+    assertThat(
+            table.fill(
+                List.of(new Vip("192.0.2.100/32", "eth0"), new Vip("2001:db8::1/128", "eth0")),
+                6443))
+        .isEqualTo(
+            "flush set ip mainstay_1 redirected;"
+                + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 };");
+  }
+
+  @Test
+  void readsWhetherVrrpWasHeard() {
+    assertThat(VrrpCounters.heard("counter heard {\n\tpackets 0 bytes 0\n}")).isFalse();
+    assertThat(VrrpCounters.heard("counter heard {\n\tpackets 12 bytes 480\n}")).isTrue();
+  }
+}

@@ -1,0 +1,224 @@
+package dev.mainstay.operator.agent.redirect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.agent.node.FakeNode;
+import dev.mainstay.operator.agent.node.Keepalived;
+import dev.mainstay.operator.agent.node.Keepalived.Task;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
+import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Connections to the API servers' port of a virtual IP reach the load balancers. */
+class RedirectTest {
+  private static final String TEXT =
+      """
+      # mainstay endpoint=main node=cp-1 generation=1
+      # mainstay redirect port=6443
+      # mainstay instance address=192.0.2.100/32 interface=eth0
+      vrrp_instance 192.0.2.100 {
+          unicast_src_ip 192.0.2.11
+          unicast_peer {
+              192.0.2.12 min_ttl 255
+          }
+      }
+      """;
+  private static final String OK = "HTTP/1.1 200 OK\r\n\r\n3\n";
+  private static final String API =
+      "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
+
+  @TempDir private Path run;
+  private final FakeNode node = new FakeNode();
+  private Redirect redirect;
+
+  @BeforeEach
+  void setUp() throws IOException {
+    redirect = new Redirect(node.machine(run), () -> {});
+  }
+
+  @Test
+  void entriesAreWrittenOnceWhileLoadBalancerWorks() {
+    // When
+    rounds(5, true);
+
+    // Then
+    assertThat(transactions()).singleElement().asString().contains("{ 192.0.2.100 . 6443 }");
+    assertThat(redirect.problem()).isEmpty();
+  }
+
+  @Test
+  void entriesAreWrittenAgainWhenTheTableIsGone() {
+    // Given
+    rounds(1, true);
+    node.outputs.put("nft list", "Error: No such file or directory");
+
+    // When
+    rounds(2, true);
+
+    // Then
+    assertThat(transactions()).hasSize(2);
+  }
+
+  @Test
+  void kernelWithoutSocketModuleRedirectsAllTheSame() {
+    // Given
+    node.refusedInput = "socket transparent";
+
+    // When
+    rounds(1, true);
+
+    // Then
+    assertThat(transactions()).singleElement().asString().contains("192.0.2.100");
+    assertThat(redirect.problem()).isEmpty();
+    assertThat(node.log).anyMatch(line -> line.contains("nft_socket"));
+  }
+
+  @Test
+  void changeIsWrittenAtOnce() {
+    // Given
+    redirect.next(observe(TEXT, true, false));
+    redirect.next(observe(TEXT, false, false));
+    node.done.clear();
+
+    // When
+    redirect.next(observe(TEXT, true, false));
+    redirect.next(observe(TEXT.replace(".100", ".101"), true, false));
+
+    // Then
+    assertThat(node.done)
+        .satisfiesExactly(
+            back -> assertThat(back).contains("192.0.2.100"),
+            changed -> assertThat(changed).contains("192.0.2.101"));
+  }
+
+  @Test
+  void apiServerAnswersWithoutLoadBalancer() {
+    // When
+    rounds(5, false);
+
+    // Then
+    assertThat(node.done).containsExactly("nft flush set ip mainstay_0 redirected");
+  }
+
+  @Test
+  void nothingIsRedirectedWithoutNeed() {
+    // When
+    redirect.next(observe(TEXT.replace("redirect", "other"), true, false));
+
+    // Then
+    assertThat(node.done).containsExactly("nft flush set ip mainstay_0 redirected");
+  }
+
+  /** Clients of a kube-vip that is not Mainstay's go on using the API servers. */
+  @ParameterizedTest(name = "port {0}")
+  @CsvSource({"2112, false", "0, true"})
+  void waitingKeepalivedRedirectsOnlyForOwnKubeVip(int port, boolean redirects) {
+    // When
+    redirect.next(observe(TEXT + "# mainstay await port=" + port + "\n", true, true));
+
+    // Then
+    assertThat(node.done.getFirst().contains("add element")).isEqualTo(redirects);
+  }
+
+  @Test
+  void errorOfNftIsReported() {
+    // Given
+    node.outputs.put("nft flush", "Error: No such file or directory");
+    node.outputs.put(
+        "nft -f -", "Error: Could not process rule: Operation not permitted\ntable ip\n  ^^");
+
+    // When
+    redirect.next(observe(TEXT, true, false));
+    redirect.next(observe(TEXT, true, false));
+
+    // Then
+    assertThat(redirect.problem())
+        .isEqualTo("nft: Could not process rule: Operation not permitted");
+    assertThat(node.log).hasSize(1);
+  }
+
+  @Test
+  void rulesOfOthersAreReportedUntilTheyAreGone() {
+    // Given
+    node.natChains.add(new NatChain("inet", "other", "pre", "prerouting", -150));
+    node.outputs.put("nft list chain inet other pre", "tcp dport 6443 dnat to 10.0.0.9");
+
+    // When
+    redirect.next(observe(TEXT, true, false));
+
+    // Then
+    assertThat(redirect.problem())
+        .isEqualTo("chain pre of the nftables table inet other comes first and sends it elsewhere");
+
+    node.outputs.clear();
+    redirect.next(observe(TEXT, true, false));
+    assertThat(redirect.problem()).as("searched only every 30 s").isNotEmpty();
+    node.sleep(30_000);
+    redirect.next(observe(TEXT, true, false));
+    assertThat(redirect.problem()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "load balancer here {0}, on peer {1}, API server {2}: {3}")
+  @CsvSource({
+    "false, false, true, true",
+    "true, false, true, false",
+    "false, true, true, false",
+    "false, false, false, false"
+  })
+  void apiServerStandsInIfNoNodeHasLoadBalancer(
+      boolean here, boolean peer, boolean api, boolean standsIn) {
+    // Given
+    if (peer) {
+      node.answers.put("192.0.2.12:9444/backends", OK);
+    }
+    if (api) {
+      node.answers.put("192.0.2.11:6443/", API);
+    }
+
+    // Then
+    assertThat(redirect.standsIn(observe(TEXT, here, false))).isEqualTo(standsIn);
+  }
+
+  @Test
+  void apiServerStandsInWhileTheFirstNetworkIsDead() {
+    // Given
+    String dead = "vrrp_instance 198.51.100.100 {\n    unicast_src_ip 198.51.100.11\n}\n";
+    node.answers.put("192.0.2.11:6443/", API);
+
+    // Then
+    String text = TEXT.replace("vrrp_instance", dead + "vrrp_instance");
+    assertThat(redirect.standsIn(observe(text, false, false))).isTrue();
+  }
+
+  private void rounds(int count, boolean balanced) {
+    for (int round = 0; round < count; round++) {
+      redirect.next(observe(TEXT, balanced, false));
+      node.sleep(1000);
+    }
+  }
+
+  private List<String> transactions() {
+    return node.done.stream().filter(line -> !line.startsWith("nft list")).toList();
+  }
+
+  private NodeSnapshot observe(String text, boolean balanced, boolean waiting) {
+    return new NodeSnapshot(
+        node.millis(),
+        KeepalivedText.parse(text),
+        waiting,
+        Map.of(),
+        new Keepalived(Task.NONE, Task.NONE, false, true),
+        node.links(),
+        Map.of("a", new LoadBalancer(balanced, 3, "", null, Map.of(), List.of())));
+  }
+}

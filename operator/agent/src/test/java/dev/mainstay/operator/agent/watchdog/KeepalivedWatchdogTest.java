@@ -1,0 +1,199 @@
+package dev.mainstay.operator.agent.watchdog;
+
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.ClearAnswer;
+import dev.mainstay.operator.agent.action.Action.Log;
+import dev.mainstay.operator.agent.action.Action.Remove;
+import dev.mainstay.operator.agent.action.Action.Signal;
+import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.node.SnapshotBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the agent takes the virtual IPs away from keepalived. */
+class KeepalivedWatchdogTest {
+  private static final Signal ASK = new Signal(11, "36");
+
+  private final KeepalivedWatchdog guard = new KeepalivedWatchdog(":ms0");
+
+  @ParameterizedTest(name = "state letters {0}: {1}")
+  @CsvSource({
+    "SS, ''",
+    "RS, ''",
+    "--, keepalived is not running",
+    "S-, keepalived is not running",
+    "SZ, keepalived is not running",
+    "TS, keepalived is stopped",
+    "St, keepalived is stopped"
+  })
+  void processStatesShowDeadAndStoppedKeepalived(String letters, String fault) {
+    // When
+    guard.next(at(0).processes(letters).observe());
+
+    // Then
+    assertThat(guard.fault()).isEqualTo(fault);
+  }
+
+  @Test
+  void keepalivedThatAnswersIsNotMuteWhenRoundsAreLate() {
+    // An event triggers an extra round. It reads the answer and does not ask again. The next round
+    // is late.
+    for (long millis : List.of(1000L, 2000L, 2200L, 4300L, 9000L)) {
+      // When
+      guard.next(at(millis).answered().observe());
+
+      // Then
+      assertThat(guard.fault()).as("at %d ms", millis).isEmpty();
+    }
+  }
+
+  @Test
+  void keepalivedIsMuteAfterTwoSecondsWithoutAnswer() {
+    List<String> faults = new ArrayList<>();
+    for (long millis : List.of(1000L, 2000L, 2900L, 3000L, 4000L)) {
+      guard.next(at(millis).observe());
+      faults.add(guard.fault());
+    }
+
+    assertThat(faults).containsExactly("", "", "", "keepalived is mute", "keepalived is mute");
+  }
+
+  @Test
+  void lookThatIsMillisecondsEarlyFindsKeepalivedMute() {
+    // When
+    List.of(1004L, 2004L, 3003L).forEach(millis -> guard.next(at(millis).observe()));
+
+    // Then
+    assertThat(guard.fault()).isEqualTo("keepalived is mute");
+  }
+
+  @Test
+  void roundAfterLateOneAsksAgain() {
+    // Given
+    guard.next(at(1300).observe());
+
+    // When, Then
+    assertThat(guard.next(at(2000).observe())).containsExactly(ASK);
+  }
+
+  @Test
+  void keepalivedIsAskedAboutOnceASecond() {
+    assertThat(guard.next(at(1000).observe())).containsExactly(ASK);
+    assertThat(guard.next(at(1500).answered().observe())).containsExactly(new ClearAnswer());
+    assertThat(guard.next(at(1900).observe())).containsExactly(ASK);
+  }
+
+  /** A file system without room gives keepalived no chance to answer. */
+  @Test
+  void fullFileSystemIsNotReportedAsMuteKeepalived() {
+    for (long millis = 0; millis < 10_000; millis += 1000) {
+      // When
+      guard.next(at(millis).noRoom().observe());
+
+      // Then
+      assertThat(guard.fault()).isEmpty();
+    }
+  }
+
+  @Test
+  void addressesOfDeadKeepalivedAreRemovedWhenAnotherNodeCanHaveThem() {
+    // When
+    List<Action> early = guard.next(at(0).processes("--").observe());
+    early.addAll(guard.next(at(900).processes("--").observe()));
+    List<Action> late = guard.next(at(1000).processes("--").observe());
+
+    // Then
+    assertThat(early).isEmpty();
+    assertThat(late).containsExactly(removal("keepalived is not running"));
+  }
+
+  /** With the profile Relaxed, a backup needs several seconds. */
+  @Test
+  void slowProfileGivesOtherNodesMoreTime() {
+    // Given
+    String relaxed = SnapshotBuilder.TEXT.replace("seconds=0.6", "seconds=6.0");
+
+    // When
+    List<Action> actions = new ArrayList<>();
+    for (long millis = 0; millis < 6000; millis += 1000) {
+      actions.addAll(guard.next(at(millis).text(relaxed).processes("--").observe()));
+    }
+
+    // Then
+    assertThat(actions).isEmpty();
+    assertThat(guard.next(at(6000).text(relaxed).processes("--").observe())).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TS", "ST"})
+  void stoppedKeepalivedIsKilled(String letters) {
+    // Given
+    guard.next(at(0).processes(letters).observe());
+
+    // When
+    List<Action> actions = guard.next(at(1000).processes(letters).observe());
+
+    // Then
+    assertThat(actions)
+        .containsExactly(
+            removal("keepalived is stopped"),
+            new Log("keepalived is stopped: killing it"),
+            new Signal(11, "KILL"),
+            new Signal(10, "KILL"));
+  }
+
+  /** Nobody else could serve the address. */
+  @Test
+  void singleNodeKeepsItsAddress() {
+    // Given
+    String alone = SnapshotBuilder.TEXT.replace("192.0.2.12 min_ttl", "127.0.0.1 min_ttl");
+
+    // When
+    List<Action> actions = new ArrayList<>();
+    for (long millis = 0; millis < 10_000; millis += 1000) {
+      actions.addAll(guard.next(at(millis).text(alone).processes("--").observe()));
+    }
+
+    // Then
+    assertThat(actions).isEmpty();
+  }
+
+  /** The text says that another program has the address, until the operator writes the next one. */
+  @Test
+  void keepalivedThatTookAddressFromAnotherProgramIsGuardedToo() {
+    // Given
+    guard.next(at(0).line("# mainstay await port=2112").processes("ZZ").observe());
+
+    // When
+    List<Action> actions =
+        guard.next(at(1000).line("# mainstay await port=2112").processes("ZZ").observe());
+
+    // Then
+    assertThat(actions).containsExactly(removal("keepalived is not running"));
+  }
+
+  @ParameterizedTest(name = "its entrypoint runs: {0}")
+  @ValueSource(booleans = {true, false})
+  void addressOfAnotherProgramStaysWhileKeepalivedHasNotStarted(boolean entrypoint) {
+    List<Action> actions = new ArrayList<>();
+    for (long millis = 0; millis < 5000; millis += 1000) {
+      // When
+      SnapshotBuilder snapshot = at(millis).line("# mainstay await port=2112").processes("--");
+      actions.addAll(guard.next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
+    }
+
+    // Then
+    assertThat(actions).isEmpty();
+  }
+
+  private static Remove removal(String reason) {
+    return new Remove(new Leftovers(List.of(SnapshotBuilder.VIP), ":ms0"), reason);
+  }
+}

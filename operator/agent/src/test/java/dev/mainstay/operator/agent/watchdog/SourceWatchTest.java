@@ -1,0 +1,63 @@
+package dev.mainstay.operator.agent.watchdog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.agent.node.FakeNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What keepalived learns about the address from which it speaks VRRP. */
+class SourceWatchTest {
+  @TempDir private Path run;
+  private final FakeNode node = new FakeNode();
+  private SourceWatch watch;
+
+  @BeforeEach
+  void setUp() throws IOException {
+    watch = new SourceWatch(node.machine(run));
+    Files.writeString(
+        run.resolve("keepalived.conf"),
+        "vrrp_instance 192.0.2.100 {\n    interface eth0\n    unicast_src_ip 192.0.2.11\n}\n");
+    watch.observe(node.links());
+  }
+
+  @Test
+  void lossIsToldAndLogged() {
+    // When
+    node.run("ip", "addr", "del", "192.0.2.11/24", "dev", "eth0");
+    watch.observe(node.links());
+    watch.observe(node.links());
+
+    // Then
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("1\n");
+    assertThat(node.log).containsExactly("192.0.2.11, which keepalived speaks from, is gone");
+  }
+
+  @Test
+  void excludedNodeMayNotHoldUntilTheExclusionEnds() {
+    // When
+    watch.exclude(true);
+    watch.observe(node.links());
+
+    // Then
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("1\n");
+    watch.exclude(false);
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("0\n");
+  }
+
+  /** Even the loopback interface is missing then. */
+  @Test
+  void lookThatFailsSaysNothing() {
+    // When
+    node.run("ip", "addr", "del", "192.0.2.11/24", "dev", "eth0");
+    node.run("ip", "addr", "del", "127.0.0.1/8", "dev", "lo");
+    watch.observe(node.links());
+
+    // Then
+    assertThat(run.resolve("source-192.0.2.11")).hasContent("0\n");
+  }
+}
