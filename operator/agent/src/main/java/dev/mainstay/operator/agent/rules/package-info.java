@@ -1,6 +1,4 @@
-/**
- * The configuration of the node, as the agent reads it.
- */
+/** The configuration of the node, as the agent reads it. */
 @NullMarked
 package dev.mainstay.operator.agent.rules;
 
