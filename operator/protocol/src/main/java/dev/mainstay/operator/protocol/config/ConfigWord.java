@@ -20,6 +20,7 @@ public final class ConfigWord {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
   // IFNAMSIZ is 16 with the closing zero.
   private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,14}");
+  private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,14}");
   private static final Pattern PATH =
       Pattern.compile("/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*");
   private static final int LONGEST_LABEL = 15;
@@ -109,9 +110,22 @@ public final class ConfigWord {
         : new ConfigWord("label " + label);
   }
 
+  /** The label of an address for keepalived; nothing for an empty text. */
+  public static ConfigWord label(String text) {
+    return new ConfigWord(text.isEmpty() ? "" : "label " + matching(LABEL, text, "label"));
+  }
+
   /** Tokens without a space between them. */
   public static ConfigWord joined(ConfigWord... parts) {
     return new ConfigWord(Arrays.stream(parts).map(ConfigWord::text).collect(Collectors.joining()));
+  }
+
+  public static ConfigWord ip(dev.mainstay.operator.protocol.net.IpAddress ip) {
+    return new ConfigWord(ip.toString());
+  }
+
+  public static ConfigWord prefix(dev.mainstay.operator.protocol.net.IpAddress ip) {
+    return new ConfigWord(ip.hostPrefix().toString());
   }
 
   public String text() {

@@ -1,0 +1,165 @@
+package dev.mainstay.operator.protocol.config;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * What the operator tells one node. As a text it is a keepalived.conf that begins with comments for
+ * the agent. With kube-vip it has only the comments.
+ *
+ * @param awaitedPort empty unless another program has the virtual IPs. keepalived then starts only
+ *     when nobody has them, and nobody listens on this port on any node; 0 for no port
+ * @param takes virtual IPs that this node takes over in a planned switchover
+ * @param peers with kube-vip, the nodes that share their lists of clients; otherwise the VRRP peers
+ *     do
+ * @param keeps virtual IPs for which this node answers until a kube-vip has them
+ * @param healthPorts of the load balancers that keepalived checks
+ * @param vrrp keepalived's instances, one for each virtual IP; none with kube-vip
+ */
+public record NodeConfig(
+    Head head,
+    OptionalInt awaitedPort,
+    List<Vip> vips,
+    List<Vip> takes,
+    List<Peers> peers,
+    List<Keep> keeps,
+    List<Integer> healthPorts,
+    List<Vrrp> vrrp) {
+  public NodeConfig {
+    vips = List.copyOf(vips);
+    takes = List.copyOf(takes);
+    peers = List.copyOf(peers);
+    keeps = List.copyOf(keeps);
+    healthPorts = List.copyOf(healthPorts);
+    vrrp = List.copyOf(vrrp);
+  }
+
+  /**
+   * What every configuration has, whichever program moves the addresses.
+   *
+   * @param node empty text if the first line is not ours
+   * @param generation rises with each change; the agent reports the one that it runs
+   * @param takeoverMillis time until another node certainly has the addresses of a dead one; it is
+   *     written in tenths of a second, rounded up
+   * @param lifetimeSeconds for which the addresses outlast Mainstay's processes. They stay with 0,
+   *     and with {@link #FOREVER}
+   */
+  public record Head(
+      String endpoint,
+      String node,
+      long generation,
+      int takeoverMillis,
+      Ports ports,
+      int lifetimeSeconds) {
+    /** The lifetime while a kubelet needs a virtual IP to start its pods. */
+    public static final int FOREVER = Integer.MAX_VALUE;
+  }
+
+  /**
+   * The ports of the virtual IPs.
+   *
+   * @param client that clients use; 0 in the configuration of an older operator
+   * @param api of the API servers, which also answer on a virtual IP; 0 likewise
+   * @param redirected that leads to the load balancers; empty if they have the clients' port
+   */
+  public record Ports(int client, int api, OptionalInt redirected) {}
+
+  /** {@code network}: whose kube-vip moves the address; empty with keepalived. */
+  public record Vip(IpAddress address, String nic, OptionalInt network) {
+    /**
+     * Whether the nodes announce the address by BGP. Then it is on the loopback interface of every
+     * node, and nobody asks for it by ARP.
+     */
+    public boolean routed() {
+      return nic.equals("lo");
+    }
+  }
+
+  /** {@code source} is this node's own address, and {@code others} are those of the other nodes. */
+  public record Peers(IpAddress address, IpAddress source, List<IpAddress> others) {
+    public Peers {
+      others = List.copyOf(others);
+    }
+  }
+
+  /** {@code source}: this node's own address on that interface. */
+  public record Keep(IpAddress address, String nic, IpAddress source) {}
+
+  /**
+   * One VRRP instance of keepalived.
+   *
+   * @param label by which the agent finds an address that was left behind; may be empty text
+   * @param preemptDelaySeconds empty if the node takes the address from no other node
+   * @param source this node's own address on the interface
+   * @param peers source addresses of the other nodes; empty on a single node
+   */
+  public record Vrrp(
+      IpAddress address,
+      String nic,
+      String label,
+      int routerId,
+      int priority,
+      OptionalInt preemptDelaySeconds,
+      int intervalMillis,
+      IpAddress source,
+      List<IpAddress> peers) {
+    /** 255 is reserved for the address owner (RFC 5798). */
+    public static final int TOP_PRIORITY = 254;
+
+    public Vrrp {
+      peers = List.copyOf(peers);
+    }
+  }
+
+  /** A configuration with which keepalived moves the addresses. */
+  public static NodeConfig ofVrrp(Head head, List<Integer> healthPorts, List<Vrrp> vrrp) {
+    List<Vip> vips =
+        vrrp.stream().map(v -> new Vip(v.address(), v.nic(), OptionalInt.empty())).toList();
+    return new NodeConfig(
+        head, OptionalInt.empty(), vips, List.of(), List.of(), List.of(), healthPorts, vrrp);
+  }
+
+  /** A configuration with which another program moves them, and the agent only watches. */
+  public static NodeConfig ofNetworks(
+      Head head, List<Vip> vips, List<Peers> peers, List<Keep> keeps) {
+    return new NodeConfig(
+        head, OptionalInt.empty(), vips, List.of(), peers, keeps, List.of(), List.of());
+  }
+
+  /**
+   * Accepts every text, because operator and agent may be of different versions. Unknown lines are
+   * ignored, and so are lines without a readable virtual IP. Any other value that is missing or
+   * damaged is 0, empty, or the address 0.0.0.0.
+   */
+  public static NodeConfig read(String text) {
+    return NodeConfigReader.read(text);
+  }
+
+  /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
+  public String text() {
+    return NodeConfigWriter.write(this);
+  }
+
+  public NodeConfig awaiting(int port) {
+    return new NodeConfig(head, OptionalInt.of(port), vips, takes, peers, keeps, healthPorts, vrrp);
+  }
+
+  public boolean has(IpAddress address) {
+    return vips.stream().anyMatch(vip -> vip.address().equals(address));
+  }
+
+  public boolean keeps(IpAddress address) {
+    return keeps.stream().anyMatch(keep -> keep.address().equals(address));
+  }
+
+  /** Whether keepalived moves the virtual IPs. */
+  public boolean runsVrrp() {
+    return !vrrp.isEmpty();
+  }
+
+  public Optional<Vrrp> vrrp(IpAddress address) {
+    return vrrp.stream().filter(instance -> instance.address().equals(address)).findFirst();
+  }
+}
