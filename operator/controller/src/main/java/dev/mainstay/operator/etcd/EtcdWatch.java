@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
@@ -142,6 +143,7 @@ public record EtcdWatch(
 
   private static Optional<NodeFact> fact(Node node) {
     return node.internalIp()
+        .map(IpAddress::toString)
         .or(() -> node.addresses().stream().filter(a -> a.contains(":")).findFirst())
         .or(() -> node.addresses().stream().findFirst())
         .map(

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.kube;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,12 @@ public final class Labels {
   public static final String MAINSTAY = "mainstay";
 
   private Labels() {}
+
+  /** What the annotation {@link #ADDRESSES} names. */
+  public static List<IpAddress> addresses(HasMetadata object) {
+    String named = annotation(object, ADDRESSES);
+    return named == null ? List.of() : IpAddress.parseAll(List.of(named.split(",", -1)));
+  }
 
   /** The annotation's value; null if the object does not have it. */
   public static @Nullable String annotation(HasMetadata object, String key) {

@@ -1,8 +1,12 @@
 package dev.mainstay.operator.kube;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a Node that the operator uses. A whole Node takes about 50 KiB, mostly names of
@@ -16,9 +20,9 @@ import java.util.Optional;
 public record Node(
     String name,
     Map<String, String> labels,
-    Optional<String> internalIp,
+    Optional<IpAddress> internalIp,
     List<String> addresses,
-    List<String> podCidrs,
+    List<IpPrefix> podCidrs,
     boolean cordoned,
     boolean ready) {
   private static final String ZONE = "topology.kubernetes.io/zone";
@@ -41,6 +45,19 @@ public record Node(
 
   public static String selectorText(Map<String, String> selector) {
     return selector.isEmpty() ? "{" + Labels.CONTROL_PLANE + "}" : selector.toString();
+  }
+
+  /** Whether {@code status.addresses} has this address, of any type. */
+  public boolean lists(IpAddress address) {
+    return addresses.contains(address.toString());
+  }
+
+  /** The address by which a node is reached among its {@code hostIps}: IPv4 if it has one. */
+  public static Optional<IpAddress> hostAddress(List<String> hostIps, @Nullable String hostIp) {
+    return IpAddress.parseAll(hostIps).stream()
+        .filter(address -> address.family() == Family.IPV4)
+        .findFirst()
+        .or(() -> Optional.ofNullable(hostIp).flatMap(IpAddress::parse));
   }
 
   /** The value of the well-known zone label; empty if the node has none. */

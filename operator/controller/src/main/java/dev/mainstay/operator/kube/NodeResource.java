@@ -5,6 +5,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -45,11 +48,12 @@ public final class NodeResource implements HasMetadata {
             metadata.name == null ? "" : metadata.name, // a bookmark event has no name
             shared(metadata.labels),
             addresses.stream()
-                .filter(a -> a.type.equals("InternalIP") && !a.address.contains(":"))
-                .map(Address::address)
+                .filter(a -> a.type.equals("InternalIP"))
+                .flatMap(a -> IpAddress.parse(a.address).stream())
+                .filter(address -> address.family() == Family.IPV4)
                 .findFirst(),
             addresses.stream().map(Address::address).toList(),
-            spec == null ? List.of() : orEmpty(spec.podCIDRs),
+            spec == null ? List.of() : IpPrefix.parseAll(orEmpty(spec.podCIDRs)),
             spec != null && spec.unschedulable,
             status != null
                 && orEmpty(status.conditions).stream()

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -8,8 +9,6 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -21,15 +20,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds an API server that works. It tries the one on this node first, then those on other nodes,
  * and at last the cluster's Service address, which may lead to a dead server for some seconds.
  */
 final class ApiServers {
-  private static final Logger LOG = LoggerFactory.getLogger(ApiServers.class);
 
   /**
    * An answer on the LAN takes milliseconds, but /readyz reads from etcd, which may take two
@@ -38,8 +34,8 @@ final class ApiServers {
   static final Duration TIMEOUT = Duration.ofMillis(2500);
 
   private final Config base;
-  private final Supplier<List<String>> nodeAddresses;
-  private final Supplier<Set<String>> excluded;
+  private final Supplier<List<IpAddress>> nodeAddresses;
+  private final Supplier<Set<IpAddress>> excluded;
   private final int port;
   private final Executor threads;
   private final KubernetesSerialization json;
@@ -54,8 +50,8 @@ final class ApiServers {
    */
   ApiServers(
       Config base,
-      Supplier<List<String>> nodeAddresses,
-      Supplier<Set<String>> excluded,
+      Supplier<List<IpAddress>> nodeAddresses,
+      Supplier<Set<IpAddress>> excluded,
       int port,
       Executor threads,
       KubernetesSerialization json) {
@@ -70,7 +66,7 @@ final class ApiServers {
   /** Returns a client of the first server that is ready. The caller closes it. */
   Optional<KubernetesClient> connect() throws InterruptedException {
     Set<String> urls = new LinkedHashSet<>();
-    nodeAddresses.get().forEach(a -> url(a).ifPresent(urls::add));
+    nodeAddresses.get().forEach(a -> urls.add(url(a)));
     urls.add(base.getMasterUrl());
     urls.removeIf(this::isExcluded);
     for (String url : urls) {
@@ -88,22 +84,16 @@ final class ApiServers {
    * a second leader. The Service may lead to any server.
    */
   boolean isExcluded(String server) {
-    Set<String> addresses = excluded.get();
+    Set<IpAddress> addresses = excluded.get();
     return !addresses.isEmpty()
         && nodeAddresses.get().stream()
             .filter(address -> !addresses.contains(address))
-            .flatMap(address -> url(address).stream())
+            .map(this::url)
             .noneMatch(server::equals);
   }
 
-  /** Puts an IPv6 address into brackets. Empty if the text is no address. */
-  private Optional<String> url(String address) {
-    try {
-      return Optional.of(new URI("https", null, address, port, "/", null, null).toString());
-    } catch (URISyntaxException e) {
-      LOG.atWarn().addKeyValue("address", address).log("a node's address is malformed, skipped");
-      return Optional.empty();
-    }
+  private String url(IpAddress address) {
+    return "https://" + address.withPort(port) + "/";
   }
 
   /** Whether the client's server answers and can read from etcd. */

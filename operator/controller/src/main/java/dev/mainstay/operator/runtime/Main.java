@@ -18,6 +18,7 @@ import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.token.TokenSecret;
 import dev.mainstay.operator.web.HtmlPage;
@@ -91,7 +92,7 @@ public final class Main {
             fetcher,
             clock,
             threads,
-            InetSocketAddress.createUnresolved(settings.hostAddress(), settings.httpPort()),
+            settings.hostAddress().socket(settings.httpPort()),
             observer::changed);
     surroundings = new Surroundings(threads, System::nanoTime, observer::changed);
     etcdMetrics =
@@ -250,15 +251,15 @@ public final class Main {
   }
 
   /** By name, this node first. */
-  private Map<String, String> nodeAddresses() {
-    Map<String, String> addresses = new LinkedHashMap<>();
+  private Map<String, IpAddress> nodeAddresses() {
+    Map<String, IpAddress> addresses = new LinkedHashMap<>();
     addresses.put(settings.node(), settings.hostAddress());
     targets.endpoints().forEach(endpoint -> endpoint.nodes().forEach(addresses::putIfAbsent));
     return addresses;
   }
 
-  private Set<String> excludedAddresses() {
-    Map<String, String> addresses = nodeAddresses();
+  private Set<IpAddress> excludedAddresses() {
+    Map<String, IpAddress> addresses = nodeAddresses();
     addresses.keySet().retainAll(etcd.exclusions().current().orElse(ExcludedNodes.NONE).names());
     return Set.copyOf(addresses.values());
   }

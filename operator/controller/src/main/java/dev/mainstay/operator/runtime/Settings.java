@@ -2,10 +2,13 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.etcd.client.TlsFiles;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +33,7 @@ public record Settings(
     String pod,
     String namespace,
     String node,
-    String hostAddress,
+    IpAddress hostAddress,
     DataPlaneImages images,
     List<String> pullSecrets,
     int httpPort,
@@ -50,7 +53,7 @@ public record Settings(
             reader.text("POD_NAME"),
             reader.text("POD_NAMESPACE"),
             reader.text("NODE_NAME"),
-            preferIpv4(reader.list("HOST_IPS"), reader.text("HOST_IP")),
+            reader.hostAddress(),
             new DataPlaneImages(
                 reader.text("MAINSTAY_DATAPLANE_IMAGE"),
                 reader.list("MAINSTAY_DATAPLANE_REPOSITORIES"),
@@ -64,11 +67,6 @@ public record Settings(
             reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381));
     reader.complain();
     return settings;
-  }
-
-  /** In a dual-stack cluster the first address may be IPv6, but the nodes are known by IPv4. */
-  private static String preferIpv4(List<String> all, String first) {
-    return all.stream().filter(address -> !address.contains(":")).findFirst().orElse(first);
   }
 
   /**
@@ -102,6 +100,15 @@ public record Settings(
     }
 
     /** Values are separated by commas. The list is empty if the variable is not set. */
+    IpAddress hostAddress() {
+      String first = text("HOST_IP");
+      Optional<IpAddress> address = Node.hostAddress(list("HOST_IPS"), first);
+      if (address.isEmpty() && !first.isBlank()) {
+        wrong.append(" HOST_IP is no address: ").append(first).append(';');
+      }
+      return address.orElse(IpAddress.of("0.0.0.0"));
+    }
+
     List<String> list(String name) {
       return Stream.of(env.getOrDefault(name, "").split(",", -1))
           .map(String::strip)

@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.token.StatusToken;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -158,23 +160,23 @@ final class Targets {
     if (status == null || status.ports() == null) {
       return List.of();
     }
-    Map<String, String> nodes = new TreeMap<>();
+    Map<String, IpAddress> nodes = new TreeMap<>();
     for (var node :
         status.nodes() == null
             ? List.<ControlPlaneEndpointStatus.NodeStatus>of()
             : status.nodes()) {
-      if (node.address() != null) {
-        nodes.put(node.name(), node.address());
-      }
+      Optional.ofNullable(node.address())
+          .flatMap(IpAddress::parse)
+          .ifPresent(address -> nodes.put(node.name(), address));
     }
-    Map<String, List<String>> candidates = new LinkedHashMap<>();
+    Map<IpAddress, List<String>> candidates = new LinkedHashMap<>();
     for (var vip : Objects.requireNonNullElse(status.virtualIPs(), List.<VirtualIPStatus>of())) {
-      candidates.put(
-          vip.address(),
+      List<String> falling =
           Objects.requireNonNullElse(vip.candidates(), List.<Candidate>of()).stream()
               .sorted(Comparator.comparingInt(Candidate::priority).reversed())
               .map(Candidate::node)
-              .toList());
+              .toList();
+      IpAddress.parse(vip.address()).ifPresent(address -> candidates.put(address, falling));
     }
     return List.of(
         new EndpointTargets(

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.Comparator;
@@ -114,7 +115,7 @@ public record StatusView(
         .map(
             a ->
                 new Address(
-                    a.address(),
+                    a.address().toString(),
                     endpoint.endpoint(),
                     new Fact(
                         EndpointPage.answer(a, now),
@@ -132,7 +133,11 @@ public record StatusView(
             .filter(node -> node.name().equals(name))
             .flatMap(node -> Stream.ofNullable(node.report()))
             .toList();
-    List<String> holds = reports.stream().flatMap(report -> report.held().stream()).toList();
+    List<String> holds =
+        reports.stream()
+            .flatMap(report -> report.held().stream())
+            .map(IpAddress::toString)
+            .toList();
     boolean fit = reports.stream().allMatch(NodeReport::mayHold);
     long working = reports.stream().mapToLong(NodeReport::healthyLoadBalancers).sum();
     long balancers = reports.stream().mapToLong(report -> report.loadBalancers().size()).sum();

@@ -1,5 +1,8 @@
 package dev.mainstay.operator.endpoint;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
+
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
@@ -19,8 +22,11 @@ import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
@@ -52,19 +58,19 @@ public final class SnapshotBuilder {
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Node> others = new ArrayList<>();
   private final Map<String, NodeSight> sights = new TreeMap<>();
-  private final Map<String, AddressView> answers = new TreeMap<>();
+  private final Map<IpAddress, AddressView> answers = new TreeMap<>();
   private final List<Other> older = new ArrayList<>();
   private final List<Pod> pods = new ArrayList<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();
   private final Map<Component, DaemonSet> daemonSets = new TreeMap<>();
   private final Map<String, String> written = new TreeMap<>();
-  private final Map<String, String> leases = new TreeMap<>();
+  private final Map<IpAddress, String> leases = new TreeMap<>();
   private PortCheck.Result clientPort = PortCheck.Result.OPEN;
   private List<Transition> moves = List.of();
-  private List<String> serviceRanges = List.of();
+  private List<IpPrefix> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
   private Layout layout = Layout.KUBEADM;
-  private Set<String> served = Set.of();
+  private Set<IpAddress> served = Set.of();
   private DataPlanes planes = DataPlanes.NONE;
   private Set<String> missing = Set.of();
   private Allocation allocation = new Allocation(0, Map.of());
@@ -108,8 +114,8 @@ public final class SnapshotBuilder {
   }
 
   /** A selected node that is Ready; its agent is silent until {@link #report} says otherwise. */
-  public SnapshotBuilder node(String name, @Nullable String address, boolean cordoned) {
-    List<String> addresses = address == null ? List.of() : List.of(address);
+  public SnapshotBuilder node(String name, @Nullable IpAddress address, boolean cordoned) {
+    List<String> addresses = address == null ? List.of() : List.of(address.toString());
     nodes.put(
         name,
         new Node(
@@ -119,14 +125,23 @@ public final class SnapshotBuilder {
 
   /** A node that is not selected. */
   public SnapshotBuilder otherNode(String name, List<String> addresses, List<String> podRanges) {
-    others.add(new Node(name, Map.of(), Optional.empty(), addresses, podRanges, false, true));
+    others.add(
+        new Node(
+            name,
+            Map.of(),
+            Optional.empty(),
+            addresses,
+            IpPrefix.parseAll(podRanges),
+            false,
+            true));
     return this;
   }
 
   /** The same with an InternalIP. */
   public SnapshotBuilder otherNode(String name, String address) {
     others.add(
-        new Node(name, Map.of(), Optional.of(address), List.of(address), List.of(), false, true));
+        new Node(
+            name, Map.of(), Optional.of(ip(address)), List.of(address), List.of(), false, true));
     return this;
   }
 
@@ -139,7 +154,7 @@ public final class SnapshotBuilder {
     return this;
   }
 
-  public SnapshotBuilder answer(String virtualIp, AddressView answer) {
+  public SnapshotBuilder answer(IpAddress virtualIp, AddressView answer) {
     answers.put(virtualIp, answer);
     return this;
   }
@@ -156,7 +171,7 @@ public final class SnapshotBuilder {
   }
 
   public SnapshotBuilder serviceRanges(String... ranges) {
-    serviceRanges = List.of(ranges);
+    serviceRanges = prefixes(ranges);
     return this;
   }
 
@@ -173,7 +188,7 @@ public final class SnapshotBuilder {
   }
 
   /** Virtual IPs that the endpoint serves already. */
-  public SnapshotBuilder served(String... virtualIps) {
+  public SnapshotBuilder served(IpAddress... virtualIps) {
     served = Set.of(virtualIps);
     return this;
   }
@@ -260,7 +275,7 @@ public final class SnapshotBuilder {
   }
 
   /** The node that has the Lease of a virtual IP. */
-  public SnapshotBuilder lease(String virtualIp, String node) {
+  public SnapshotBuilder lease(IpAddress virtualIp, String node) {
     leases.put(virtualIp, node);
     return this;
   }
@@ -297,14 +312,12 @@ public final class SnapshotBuilder {
   }
 
   public Snapshot build() {
-    Map<String, PortCheck> ports = new TreeMap<>();
-    endpoint
-        .getSpec()
-        .addresses()
+    Map<IpAddress, PortCheck> ports = new TreeMap<>();
+    VirtualAddress.addresses(endpoint.getSpec())
         .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
     var view = new EndpointView(answers, sights, List.of(), ports);
-    List<String> addresses =
-        endpoint.getSpec().routed() ? List.of() : endpoint.getSpec().addresses();
+    List<IpAddress> addresses =
+        endpoint.getSpec().routed() ? List.of() : VirtualAddress.addresses(endpoint.getSpec());
     return new Snapshot(
         endpoint,
         NOW,

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -212,6 +213,6 @@ class EtcdWatchTest {
   private static Node node(String name, Map<String, String> labels, boolean cordoned) {
     String address = "192.0.2." + name.charAt(name.length() - 1);
     return new Node(
-        name, labels, Optional.of(address), List.of(address), List.of(), cordoned, true);
+        name, labels, Optional.of(ip(address)), List.of(address), List.of(), cordoned, true);
   }
 }

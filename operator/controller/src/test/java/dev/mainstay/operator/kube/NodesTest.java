@@ -1,5 +1,7 @@
 package dev.mainstay.operator.kube;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.training.StandInApi;
@@ -42,9 +44,9 @@ class NodesTest {
             new Node(
                 "cp-1",
                 Map.of("topology.kubernetes.io/zone", "a"),
-                Optional.of("192.0.2.1"),
+                Optional.of(ip("192.0.2.1")),
                 List.of("198.51.100.1", "2001:db8::1", "192.0.2.1"),
-                List.of("10.244.1.0/24"),
+                prefixes("10.244.1.0/24"),
                 true,
                 true));
   }

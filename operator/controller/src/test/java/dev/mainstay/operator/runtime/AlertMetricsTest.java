@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -154,7 +155,8 @@ class AlertMetricsTest {
         var etcd = FakeEtcd.of(Mode.UP);
         var watches = watches()) {
       observer.watch(
-          List.of(new EndpointTargets("main", List.of("127.0.0.1"), 9, 9, Map.of(), Map.of(), 0)));
+          List.of(
+              new EndpointTargets("main", List.of(ip("127.0.0.1")), 9, 9, Map.of(), Map.of(), 0)));
       watches.update(List.of(watch(etcd)));
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))

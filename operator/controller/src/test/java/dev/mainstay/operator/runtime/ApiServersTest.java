@@ -1,8 +1,10 @@
 package dev.mainstay.operator.runtime;
 
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.kube.KubeJson;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.training.StandInCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -12,19 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ApiServersTest {
   /** The stand-in listens on 127.0.0.1 only. */
-  @ParameterizedTest
-  @ValueSource(strings = {"::1", "no address"})
-  void unusableAddressIsSkipped(String first, @TempDir Path folder) throws Exception {
-    assertThat(connected(folder, "localhost", List.of(first, "127.0.0.1"), Set.of()))
+  @Test
+  void unusableAddressIsSkipped(@TempDir Path folder) throws Exception {
+    assertThat(connected(folder, "localhost", ips("::1", "127.0.0.1"), Set.of()))
         .contains("127.0.0.1");
   }
 
@@ -40,7 +41,7 @@ class ApiServersTest {
           ::1,       ,          127.0.0.1
           """)
   void serverOfAnotherClusterIsNotUsed(
-      String node, String excluded, String connected, @TempDir Path folder) throws Exception {
+      IpAddress node, IpAddress excluded, String connected, @TempDir Path folder) throws Exception {
     assertThat(
             connected(
                 folder, "127.0.0.1", List.of(node), excluded == null ? Set.of() : Set.of(excluded)))
@@ -48,7 +49,8 @@ class ApiServersTest {
   }
 
   private static Optional<String> connected(
-      Path folder, String service, List<String> nodes, Set<String> excluded) throws Exception {
+      Path folder, String service, List<IpAddress> nodes, Set<IpAddress> excluded)
+      throws Exception {
     try (var cluster = new StandInCluster(folder)) {
       Map<String, String> env = cluster.environment();
       int port = Settings.from(env).apiPort();

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,7 +23,9 @@ class ReplicaPageTest {
     // Given
     var view =
         new EndpointView(
-            Map.of("192.0.2.100", new AddressView("cp-1", true, NOW, null)), Map.of(), List.of());
+            Map.of(ip("192.0.2.100"), new AddressView("cp-1", true, NOW, null)),
+            Map.of(),
+            List.of());
     var nothing = new ObjectMapper().readValue("{}", EtcdTopologyStatus.class);
     var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing);
 

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class SettingsTest {
           192.0.2.11, '',                    192.0.2.11
           fd00::11,   fd00::11,              fd00::11
           """)
-  void ipv4AddressOfTheNodeIsPreferred(String first, String all, String expected) {
+  void ipv4AddressOfTheNodeIsPreferred(String first, String all, IpAddress expected) {
     // Given
     var env = new HashMap<>(NEEDED);
     env.putAll(Map.of("HOST_IP", first, "HOST_IPS", all));

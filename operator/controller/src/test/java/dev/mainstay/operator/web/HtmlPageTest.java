@@ -1,5 +1,6 @@
 package dev.mainstay.operator.web;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,6 +15,7 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** The status page in a browser, after the holder cp-1 has died. */
 class HtmlPageTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:14:15Z");
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
 
   private static final String ETCD =
       """
@@ -89,7 +91,7 @@ class HtmlPageTest {
     assertThat(nodes.get("cp-2"))
         .extracting(Node::holds, Node::loadBalancers, Node::etcd, Node::mayGoDown)
         .containsExactly(
-            List.of(VIP),
+            List.of(VIP.toString()),
             new Fact("2 of 2 work", Mark.GOOD),
             new Fact("leads", Mark.GOOD),
             new Fact("no", Mark.BAD));
@@ -187,7 +189,16 @@ class HtmlPageTest {
             List.of(new Transition(VIP, "cp-1", "cp-2", NOW.minusSeconds(60), 250, 9, "cp-3")));
     String earlier = NOW.minusSeconds(9000).toString();
     var switchover =
-        new Failover(VIP, "cp-3", "cp-1", earlier, 50, "50ms", Kind.Switchover, "Requested", null);
+        new Failover(
+            VIP.toString(),
+            "cp-3",
+            "cp-1",
+            earlier,
+            50,
+            "50ms",
+            Kind.Switchover,
+            "Requested",
+            null);
     return StatusView.of(
         "Seen from node cp-3.",
         List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),

@@ -8,8 +8,8 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 import dev.mainstay.operator.agent.rules.Vrrp;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -56,7 +56,7 @@ public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
     for (String peer : vrrp.peers()) {
       file.line(
           word("ip protocol 112 ip saddr"),
-          address(InetAddress.ofLiteral(peer)),
+          address(IpAddress.of(peer)),
           word("@th,4,4 1 @th,8,8"),
           whole(vrrp.routerId()),
           word("counter name heard"));

@@ -9,8 +9,8 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 import dev.mainstay.operator.agent.rules.Vip;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -164,7 +164,7 @@ public record RedirectTable(PortSlot slot) {
         ConfigWord entry =
             joined(
                 word("redirected { "),
-                address(InetAddress.ofLiteral(vip.address())),
+                address(IpAddress.of(vip.address())),
                 word(" . "),
                 port(clientPort),
                 word(" };"));

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.report;
 
 import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
 import java.util.HashMap;
@@ -35,7 +37,7 @@ public final class ArpWatch {
   private final Consumer<String> log;
 
   /** By virtual IP that this node has and asks for. */
-  private final Map<String, Probe> probes = new HashMap<>();
+  private final Map<IpAddress, Probe> probes = new HashMap<>();
 
   /** Interfaces of this node that have replied. Linux does so on each one in the same network. */
   private final Set<String> own = new HashSet<>();
@@ -59,23 +61,24 @@ public final class ArpWatch {
    * @param millis a clock that never jumps
    * @return see {@link NodeReport#alsoAnswering}
    */
-  public Map<String, List<String>> next(NodeReport report, long millis) {
+  public Map<IpAddress, List<String>> next(NodeReport report, long millis) {
     List<NodeReport.Vrrp> held =
         report.vrrp().stream()
-            .filter(vrrp -> vrrp.present() && !vrrp.routed() && !vrrp.address().contains(":"))
+            .filter(
+                vrrp -> vrrp.present() && !vrrp.routed() && vrrp.address().family() == Family.IPV4)
             .toList();
     probes.keySet().retainAll(held.stream().map(NodeReport.Vrrp::address).toList());
     if (!held.isEmpty()) {
       arp.replies().forEach(this::take);
       held.forEach(vrrp -> ask(vrrp, report.interfaces(), millis));
     }
-    Map<String, List<String>> found = new HashMap<>();
+    Map<IpAddress, List<String>> found = new HashMap<>();
     probes.forEach((address, probe) -> found.put(address, lasting(probe.machines())));
     return found;
   }
 
   private void take(Arp.Reply reply) {
-    Probe probe = probes.get(reply.address());
+    Probe probe = probes.get(IpAddress.of(reply.address()));
     if (probe == null || !reply.to().equals(probe.mac())) {
       return;
     }
@@ -110,7 +113,7 @@ public final class ArpWatch {
       String mac = nic.mac();
       if (nic.name().equals(vrrp.iface()) && mac != null) {
         try {
-          arp.probe(nic.name(), mac, vrrp.address());
+          arp.probe(nic.name(), mac, vrrp.address().toString());
           probes.put(vrrp.address(), new Probe(mac, millis, machines));
         } catch (IOException e) {
           complain(e);

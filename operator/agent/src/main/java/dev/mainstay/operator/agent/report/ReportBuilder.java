@@ -6,6 +6,8 @@ import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.rules.Vip;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
 import java.util.ArrayList;
@@ -75,7 +77,7 @@ public final class ReportBuilder {
       state = new VrrpState("STOP", stopped);
     }
     return new NodeReport.Vrrp(
-        vip.address(),
+        IpAddress.of(vip.address()),
         vip.nic(),
         state.name(),
         state.since().isEmpty() ? now : state.since(),
@@ -94,7 +96,11 @@ public final class ReportBuilder {
         List<String> addresses =
             link.addresses().subList(0, Math.min(room, link.addresses().size()));
         room -= addresses.size();
-        nics.add(new Nic(UNUSUAL.matcher(link.name()).replaceAll("?"), link.mac(), addresses));
+        nics.add(
+            new Nic(
+                UNUSUAL.matcher(link.name()).replaceAll("?"),
+                link.mac(),
+                IpPrefix.parseAll(addresses)));
       }
     }
     return nics.subList(0, Math.min(MOST_INTERFACES, nics.size()));

@@ -16,13 +16,16 @@ import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
@@ -68,7 +71,9 @@ final class DeadConnections {
       wakeUpWork.tell();
     }
     wakeUp.fetch(round.digests(), threads);
-    return round.report().withWoken(wakeUp.woken()).withExcluded(exclusions.excluded().names());
+    Map<IpAddress, Integer> woken = new TreeMap<>();
+    wakeUp.woken().forEach((address, count) -> woken.put(IpAddress.of(address), count));
+    return round.report().withWoken(woken).withExcluded(exclusions.excluded().names());
   }
 
   Optional<String> clientsPage(InetAddress asking) {

@@ -1,8 +1,11 @@
 package dev.mainstay.operator.agent.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,7 +49,7 @@ class ArpWatchTest {
       network.answering =
           Map.of('x', List.of(OTHER), 's', List.of(OWN_SECOND))
               .getOrDefault(replies.charAt(second), List.of());
-      List<String> machines = watch.next(report("eth0", true), second * 1000L).get(VIP);
+      List<String> machines = watch.next(report("eth0", true), second * 1000L).get(ip(VIP));
       seen.append(machines.equals(List.of(OTHER)) ? "x" : machines.isEmpty() ? "." : "?");
     }
 
@@ -58,7 +61,7 @@ class ArpWatchTest {
   @CsvSource({"eth0, false", "lo, true"})
   void onlyAHolderOnEthernetAsks(String nic, boolean present) {
     // When
-    Map<String, List<String>> found = watch.next(report(nic, present), 0);
+    Map<IpAddress, List<String>> found = watch.next(report(nic, present), 0);
 
     // Then
     assertThat(found).isEmpty();
@@ -83,7 +86,7 @@ class ArpWatchTest {
     var _ = watch.next(report("eth0", true), 0);
 
     // When
-    Map<String, List<String>> found = watch.next(report("eth0", true), 1000);
+    Map<IpAddress, List<String>> found = watch.next(report("eth0", true), 1000);
 
     // Then
     assertThat(found).isEmpty();
@@ -93,10 +96,10 @@ class ArpWatchTest {
   private static NodeReport report(String nic, boolean present) {
     return new NodeReport(
         "cp-1",
-        List.of(new NodeReport.Vrrp(VIP, nic, present ? "MASTER" : "BACKUP", null, present)),
+        List.of(new NodeReport.Vrrp(ip(VIP), nic, present ? "MASTER" : "BACKUP", null, present)),
         null,
         Map.of(),
-        List.of(new NodeReport.Nic("eth0", OWN, List.of("192.0.2.11/24"))),
+        List.of(new NodeReport.Nic("eth0", OWN, prefixes("192.0.2.11/24"))),
         List.of(),
         true,
         null);

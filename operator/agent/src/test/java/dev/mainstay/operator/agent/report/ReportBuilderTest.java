@@ -2,6 +2,8 @@ package dev.mainstay.operator.agent.report;
 
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.Link;
@@ -10,6 +12,7 @@ import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +31,7 @@ class ReportBuilderTest {
     NodeReport told = next(at(0).state("MASTER").has("eth0", ADDRESS + "/32"), "", "now");
 
     // Then
-    assertThat(told.vrrp()).containsExactly(new Vrrp(ADDRESS, "eth0", "MASTER", SINCE, true));
+    assertThat(told.vrrp()).containsExactly(new Vrrp(ip(ADDRESS), "eth0", "MASTER", SINCE, true));
     assertThat(told.config()).isNotNull();
     assertThat(told.config().generation()).isEqualTo(7);
   }
@@ -36,7 +39,7 @@ class ReportBuilderTest {
   @Test
   void keepalivedThatHasNotReportedYetIsInitializing() {
     assertThat(next(at(0), "", "now").vrrp())
-        .containsExactly(new Vrrp(ADDRESS, "eth0", "INIT", "now", false));
+        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "INIT", "now", false));
   }
 
   /** A keepalived that was killed cannot report it. */
@@ -45,11 +48,11 @@ class ReportBuilderTest {
     next(at(0).state("MASTER"), KeepalivedWatchdog.NOT_RUNNING, "first");
 
     assertThat(next(at(1).state("MASTER"), KeepalivedWatchdog.NOT_RUNNING, "second").vrrp())
-        .containsExactly(new Vrrp(ADDRESS, "eth0", "STOP", "first", false));
+        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "STOP", "first", false));
     assertThat(next(at(2).state("STOP"), KeepalivedWatchdog.NOT_RUNNING, "third").vrrp())
-        .containsExactly(new Vrrp(ADDRESS, "eth0", "STOP", SINCE, false));
+        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "STOP", SINCE, false));
     assertThat(next(at(3).state("BACKUP"), "", "fourth").vrrp())
-        .containsExactly(new Vrrp(ADDRESS, "eth0", "BACKUP", SINCE, false));
+        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "BACKUP", SINCE, false));
   }
 
   @ParameterizedTest(name = "interface ''{0}'': ''{1}''")
@@ -61,7 +64,7 @@ class ReportBuilderTest {
             List.of(new Link(name, true, false, "02:0", List.of("192.0.2.1/24"))));
 
     // Then
-    assertThat(nics).containsExactly(new Nic(reported, "02:0", List.of("192.0.2.1/24")));
+    assertThat(nics).containsExactly(new Nic(reported, "02:0", prefixes("192.0.2.1/24")));
   }
 
   @Test
@@ -77,7 +80,9 @@ class ReportBuilderTest {
             ReportBuilder.interfaces(
                 IntStream.range(0, 100)
                     .mapToObj(
-                        i -> new Link("e" + i, true, false, null, List.of("a", "b", "c", "d", "e")))
+                        i ->
+                            new Link(
+                                "e" + i, true, false, null, Collections.nCopies(5, "192.0.2.1/24")))
                     .toList()))
         .satisfies(
             nics ->

@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.Numbers;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Collection;
@@ -104,7 +105,7 @@ public final class Allocations {
     Map<String, Allocation> others = new HashMap<>(written);
     others.putAll(claims);
     others.remove(name);
-    Map<String, Set<String>> leftovers = new HashMap<>();
+    Map<String, Set<IpAddress>> leftovers = new HashMap<>();
     // A resource that was refused has agents and numbers, but no node got a configuration.
     Set<String> configured =
         configMaps.stream()
@@ -175,7 +176,7 @@ public final class Allocations {
     if (!slot.exists()) {
       return Optional.empty();
     }
-    Map<String, Allocation.Instance> instances = new TreeMap<>();
+    Map<IpAddress, Allocation.Instance> instances = new TreeMap<>();
     for (var vip : status.virtualIPs()) {
       Integer routerId = vip.routerId();
       String nic = vip.iface();
@@ -187,7 +188,8 @@ public final class Allocations {
       // their agents report theirs.
       vip.candidates()
           .forEach(c -> seats.put(c.node(), new Allocation.Seat(c.priority(), nic, null)));
-      instances.put(vip.address(), new Allocation.Instance(routerId, seats));
+      IpAddress.parse(vip.address())
+          .ifPresent(a -> instances.put(a, new Allocation.Instance(routerId, seats)));
     }
     return Optional.of(new Allocation(slot.number(), instances));
   }

@@ -2,6 +2,8 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.operator.endpoint.service.KeptPort;
 import dev.mainstay.operator.endpoint.service.Slice;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,7 +45,7 @@ public final class ClusterFacts {
    * {@code serviceRanges}: CIDRs of the Services. Clusters before 1.33 do not publish them. For
    * those, the list has only the address of the API servers' own Service.
    */
-  record Facts(int apiPort, List<String> serviceRanges) {}
+  record Facts(int apiPort, List<IpPrefix> serviceRanges) {}
 
   /** Throws if they cannot be read. */
   synchronized Facts now(Supplier<Optional<KeptPort>> kept) {
@@ -79,7 +81,7 @@ public final class ClusterFacts {
     return client.services().inNamespace("default").withName("kubernetes").get();
   }
 
-  private List<String> serviceRanges() {
+  private List<IpPrefix> serviceRanges() {
     try {
       return client.genericKubernetesResources(SERVICE_RANGES).list().getItems().stream()
           .flatMap(ClusterFacts::cidrs)
@@ -92,15 +94,19 @@ public final class ClusterFacts {
     }
   }
 
-  private List<String> apiService() {
+  private List<IpPrefix> apiService() {
     Service service = service();
     return service == null || service.getSpec().getClusterIPs() == null
         ? List.of()
-        : service.getSpec().getClusterIPs().stream().map(address -> address + "/32").toList();
+        : IpAddress.parseAll(service.getSpec().getClusterIPs()).stream()
+            .map(IpAddress::hostPrefix)
+            .toList();
   }
 
-  private static Stream<String> cidrs(GenericKubernetesResource range) {
+  private static Stream<IpPrefix> cidrs(GenericKubernetesResource range) {
     Object cidrs = range.get("spec", "cidrs");
-    return cidrs instanceof List<?> list ? list.stream().map(String::valueOf) : Stream.of();
+    return cidrs instanceof List<?> list
+        ? list.stream().flatMap(cidr -> IpPrefix.parse(String.valueOf(cidr)).stream())
+        : Stream.of();
   }
 }

@@ -20,11 +20,13 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.Numbers;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -104,7 +106,7 @@ public final class Gatherer {
       Function<Surroundings.Question, Surroundings.Findings> surroundings) {
     String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
-    List<String> addresses = endpoint.getSpec().addresses();
+    List<IpAddress> addresses = VirtualAddress.addresses(endpoint.getSpec());
     List<Node> all = sources.nodes.all();
     Map<String, Node> nodes = new TreeMap<>();
     all.stream().filter(n -> n.matches(labels)).forEach(n -> nodes.put(n.name(), n));
@@ -122,7 +124,7 @@ public final class Gatherer {
     Map<String, String> written = writtenVrrp(configMaps.get(Names.vip(name)));
     Instant now = clock.instant();
     EndpointView view = probes.observer().view(name);
-    Set<String> served = served(addresses, written.values(), daemonSets.values(), view);
+    Set<IpAddress> served = served(addresses, written.values(), daemonSets.values(), view);
     ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
     List<NamedServer> servers = cluster.servers().now();
     Numbers numbers =
@@ -192,21 +194,19 @@ public final class Gatherer {
    * ConfigMap was deleted. An answer from a node with a known name proves nothing: another cluster
    * on the subnet may use the same node names.
    */
-  static Set<String> served(
-      Collection<String> addresses,
+  static Set<IpAddress> served(
+      Collection<IpAddress> addresses,
       Collection<String> written,
       Collection<DaemonSet> daemonSets,
       EndpointView view) {
-    Stream<String> reported =
+    Stream<IpAddress> reported =
         view.nodes().values().stream()
             .flatMap(sight -> Stream.ofNullable(sight.report()))
             .flatMap(report -> report.vrrp().stream())
             .map(NodeReport.Vrrp::address);
-    Stream<String> annotated =
-        daemonSets.stream()
-            .flatMap(set -> Stream.ofNullable(Labels.annotation(set, Labels.ADDRESSES)))
-            .flatMap(named -> Stream.of(named.split(",", -1)));
-    Set<String> known = Stream.concat(reported, annotated).collect(toSet());
+    Stream<IpAddress> annotated =
+        daemonSets.stream().flatMap(set -> Labels.addresses(set).stream());
+    Set<IpAddress> known = Stream.concat(reported, annotated).collect(toSet());
     return addresses.stream()
         .filter(
             address ->
@@ -215,8 +215,8 @@ public final class Gatherer {
         .collect(toSet());
   }
 
-  private static Map<String, String> apiServers(Map<String, Node> nodes) {
-    Map<String, String> addresses = new TreeMap<>();
+  private static Map<String, IpAddress> apiServers(Map<String, Node> nodes) {
+    Map<String, IpAddress> addresses = new TreeMap<>();
     nodes.forEach((name, node) -> node.internalIp().ifPresent(a -> addresses.put(name, a)));
     return addresses;
   }

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -58,14 +59,14 @@ public final class Leases {
    *
    * @param daemonSets of the endpoint
    */
-  Map<String, String> holders(String endpoint, Map<Component, DaemonSet> daemonSets) {
-    Map<String, String> holders = new TreeMap<>();
+  Map<IpAddress, String> holders(String endpoint, Map<Component, DaemonSet> daemonSets) {
+    Map<IpAddress, String> holders = new TreeMap<>();
     daemonSets.forEach(
         (component, set) -> {
-          String addresses = Labels.annotation(set, Labels.ADDRESSES);
-          if (component.further() && addresses != null) {
+          List<IpAddress> addresses = Labels.addresses(set);
+          if (component.further() && !addresses.isEmpty()) {
             String holder = holder(Names.lease(endpoint, component.network()));
-            List.of(addresses.split(",", -1)).forEach(address -> holders.put(address, holder));
+            addresses.forEach(address -> holders.put(address, holder));
           }
         });
     return holders;

@@ -3,7 +3,9 @@ package dev.mainstay.operator.endpoint.cluster;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,15 +36,15 @@ final class Precedence {
   static boolean comesFirst(
       ControlPlaneEndpoint other,
       ControlPlaneEndpoint own,
-      BiPredicate<ControlPlaneEndpoint, String> serves) {
-    List<String> shared = new ArrayList<>(own.getSpec().addresses());
-    shared.retainAll(other.getSpec().addresses());
+      BiPredicate<ControlPlaneEndpoint, IpAddress> serves) {
+    List<IpAddress> shared = new ArrayList<>(VirtualAddress.addresses(own.getSpec()));
+    shared.retainAll(VirtualAddress.addresses(other.getSpec()));
     boolean theirs = shared.stream().anyMatch(address -> serves.test(other, address));
     boolean ours = shared.stream().anyMatch(address -> serves.test(own, address));
     return theirs == ours ? OLDEST_FIRST.compare(other, own) < 0 : theirs;
   }
 
-  private static boolean serves(ControlPlaneEndpoint endpoint, String address, Sources sources) {
+  private static boolean serves(ControlPlaneEndpoint endpoint, IpAddress address, Sources sources) {
     String name = Names.vip(endpoint.getMetadata().getName());
     return sources
         .configMaps

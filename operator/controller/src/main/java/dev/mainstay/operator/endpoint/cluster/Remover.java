@@ -16,6 +16,7 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -123,7 +124,7 @@ public final class Remover {
           ("Removing: waiting, because ConfigMap %s names virtual IP %s, and kube-vip would take it"
                   + " away from the cluster. Set spec.deletionPolicy to Orphan, or let the cluster"
                   + " use another server first.")
-              .formatted(NamedServer.KUBEADM, String.join(", ", kept(seen))));
+              .formatted(NamedServer.KUBEADM, IpAddress.join(", ", kept(seen))));
     }
     Removal.State state = state(seen, age);
     Removal.Action action = Removal.next(state);
@@ -160,7 +161,7 @@ public final class Remover {
   }
 
   private void stopVrrp(
-      Snapshot seen, ChildSettings settings, Set<String> nodes, Set<String> kept) {
+      Snapshot seen, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
     Map<String, String> left = new TreeMap<>(seen.writtenVrrp());
     left.keySet().removeAll(nodes);
     log(seen, "keepalived is told to stop on " + String.join(", ", nodes));
@@ -169,9 +170,9 @@ public final class Remover {
   }
 
   /** Virtual IPs that stay on their node, because the cluster would lose its API without them. */
-  private static Set<String> kept(Snapshot seen) {
+  private static Set<IpAddress> kept(Snapshot seen) {
     // An edit that was held back has removed an address from the spec only.
-    Set<String> addresses = new TreeSet<>(seen.addresses());
+    Set<IpAddress> addresses = new TreeSet<>(seen.addresses());
     addresses.addAll(seen.planes().own().addresses());
     return ClusterUse.named(addresses, seen.cluster().servers(), seen.surroundings().resolved());
   }
@@ -179,7 +180,7 @@ public final class Remover {
   private void release(Snapshot seen, Memory memory, Set<String> unconfirmed) {
     applier.deleteLeases(seen.name());
     ControlPlaneEndpoint endpoint = seen.endpoint();
-    Set<String> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;
+    Set<IpAddress> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;
     if (!kept.isEmpty()) {
       events.normal(
           endpoint,
@@ -188,7 +189,7 @@ public final class Remover {
                   + " ConfigMap %s names it; that node's API server answers there. A reboot of the"
                   + " node removes it.")
               .formatted(
-                  String.join(", ", kept),
+                  IpAddress.join(", ", kept),
                   Objects.requireNonNullElse(memory.lastHolder, "that had it last"),
                   NamedServer.KUBEADM));
     } else if (unconfirmed.isEmpty()) {

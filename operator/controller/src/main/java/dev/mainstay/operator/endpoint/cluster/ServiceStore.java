@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.service.ServiceWrite;
 import dev.mainstay.operator.endpoint.service.Slice;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
@@ -80,7 +81,7 @@ public final class ServiceStore {
     }
     EndpointSubset subset = found.getSubsets().getFirst();
     return new Destination(
-        subset.getAddresses().stream().map(EndpointAddress::getIp).toList(),
+        IpAddress.parseAll(subset.getAddresses().stream().map(EndpointAddress::getIp).toList()),
         subset.getPorts().isEmpty() ? 0 : subset.getPorts().getFirst().getPort());
   }
 
@@ -123,7 +124,7 @@ public final class ServiceStore {
             .addToLabels("endpointslice.kubernetes.io/managed-by", "mainstay.dev")
             .addToLabels(Labels.ENDPOINT, owner)
             .addToAnnotations(
-                virtual ? Map.of(Labels.ADDRESSES, String.join(",", to.addresses())) : Map.of())
+                virtual ? Map.of(Labels.ADDRESSES, IpAddress.join(",", to.addresses())) : Map.of())
             .endMetadata()
             .withAddressType("IPv4")
             .addNewPort()
@@ -131,10 +132,10 @@ public final class ServiceStore {
             .withPort(to.port())
             .withProtocol("TCP")
             .endPort();
-    for (String address : to.addresses()) {
+    for (IpAddress address : to.addresses()) {
       slice
           .addNewEndpoint()
-          .withAddresses(address)
+          .withAddresses(address.toString())
           .withNewConditions()
           .withReady(true)
           .endConditions()
@@ -154,7 +155,7 @@ public final class ServiceStore {
         .addNewSubset()
         .withAddresses(
             to.addresses().stream()
-                .map(address -> new EndpointAddressBuilder().withIp(address).build())
+                .map(address -> new EndpointAddressBuilder().withIp(address.toString()).build())
                 .toList())
         .addNewPort()
         .withName(PORT_NAME)

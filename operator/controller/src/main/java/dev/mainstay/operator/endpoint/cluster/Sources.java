@@ -7,6 +7,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.HostIP;
@@ -69,20 +70,16 @@ public final class Sources {
   }
 
   /** Node addresses of the operator's replicas. */
-  Set<String> replicaAddresses() {
+  Set<IpAddress> replicaAddresses() {
     return pods.list(p -> "operator".equals(p.getMetadata().getLabels().get(Labels.COMPONENT)))
         .flatMap(p -> Stream.ofNullable(p.getStatus()))
         .flatMap(status -> hostAddress(status).stream())
         .collect(Collectors.toSet());
   }
 
-  /** Replicas know each other by IPv4, also where IPv6 is the first family. */
-  static Optional<String> hostAddress(PodStatus status) {
-    return status.getHostIPs().stream()
-        .map(HostIP::getIp)
-        .filter(address -> !address.contains(":"))
-        .findFirst()
-        .or(() -> Optional.ofNullable(status.getHostIP()));
+  static Optional<IpAddress> hostAddress(PodStatus status) {
+    return Node.hostAddress(
+        status.getHostIPs().stream().map(HostIP::getIp).toList(), status.getHostIP());
   }
 
   /** The API servers' port, if an endpoint has stored it. */

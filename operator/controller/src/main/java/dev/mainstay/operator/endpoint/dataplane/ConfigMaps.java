@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.dataplane;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -66,11 +67,12 @@ public final class ConfigMaps {
       ChildSettings settings,
       Map<String, String> textByNode,
       String allocation,
-      Collection<String> kept) {
+      Collection<IpAddress> kept) {
     return new ConfigMapBuilder(vip(settings, textByNode, allocation))
         .addToData(
             "removed",
-            Stream.concat(Stream.of("true"), kept.stream().sorted().map(a -> "keep " + a + "/32"))
+            Stream.concat(
+                    Stream.of("true"), kept.stream().sorted().map(a -> "keep " + a.hostPrefix()))
                 .collect(Collectors.joining("\n")))
         .build();
   }

@@ -9,6 +9,7 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Map;
 import java.util.function.LongFunction;
 
@@ -52,7 +53,7 @@ public final class NodeHead {
   }
 
   /** Whether a configuration, or a line of it, has this virtual IP. */
-  public static boolean names(String text, String address) {
+  public static boolean names(String text, IpAddress address) {
     return text.contains(" address=" + address + "/");
   }
 
@@ -62,12 +63,12 @@ public final class NodeHead {
   }
 
   /** Whether keepalived moves this address, according to a node's configuration. */
-  public static boolean runsVrrp(String text, String address) {
+  public static boolean runsVrrp(String text, IpAddress address) {
     return text.contains("\nvrrp_instance " + address + " ");
   }
 
   /** Whether the node has to answer for the address until a kube-vip has it. */
-  public static boolean keeps(String text, String address) {
+  public static boolean keeps(String text, IpAddress address) {
     return text.lines().anyMatch(line -> line.startsWith(KEEP) && names(line, address));
   }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,10 @@ import java.util.TreeSet;
  * @param others by name, also those whose resource is deleted
  */
 public record DataPlanes(
-    RunningConfig own, Set<String> given, Set<String> serving, Map<String, RunningConfig> others) {
+    RunningConfig own,
+    Set<IpAddress> given,
+    Set<IpAddress> serving,
+    Map<String, RunningConfig> others) {
   public static final DataPlanes NONE =
       new DataPlanes(RunningConfig.NONE, Set.of(), Set.of(), Map.of());
 
@@ -44,7 +48,7 @@ public record DataPlanes(
     }
 
     /** A silent node may have the address, so every node that knows it has to say otherwise. */
-    private boolean idle(String address) {
+    private boolean idle(IpAddress address) {
       Set<String> told = new TreeSet<>(written.keySet());
       told.removeIf(node -> !NodeHead.names(written.getOrDefault(node, ""), address));
       List<NodeReport.Vrrp> states =
@@ -63,13 +67,16 @@ public record DataPlanes(
 
   /** {@code idle}: by address, measures for how long no node has served it. */
   public static DataPlanes of(
-      RunningConfig own, Map<String, RunningConfig> others, Agents agents, Stopwatch<String> idle) {
+      RunningConfig own,
+      Map<String, RunningConfig> others,
+      Agents agents,
+      Stopwatch<IpAddress> idle) {
     // The nodes go on when somebody has deleted their ConfigMap.
-    Set<String> given = new TreeSet<>(own.addresses());
+    Set<IpAddress> given = new TreeSet<>(own.addresses());
     agents.instances().forEach(vrrp -> given.add(vrrp.address()));
     given.removeIf(address -> agents.awaiting() && agents.idle(address));
     idle.retain(given);
-    Set<String> serving = new TreeSet<>(given);
+    Set<IpAddress> serving = new TreeSet<>(given);
     serving.removeIf(address -> idle.time(address, agents.idle(address)).compareTo(IDLE) >= 0);
     return new DataPlanes(own, given, serving, others);
   }

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.endpoint.plan.Ipv4;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.Collection;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param silent selected nodes that are Ready and have not reported their addresses yet
  */
 public record FormerOwners(
-    Map<String, Map<String, String>> nodes,
+    Map<IpAddress, Map<String, String>> nodes,
     @Nullable String kubeVip,
     Set<String> keepalived,
     Set<String> silent) {
@@ -51,21 +52,21 @@ public record FormerOwners(
    *     Mainstay's
    */
   public static FormerOwners of(
-      Collection<String> addresses,
+      Collection<IpAddress> addresses,
       Map<String, Node> selected,
       EndpointView view,
       Supplier<Optional<String>> kubeVip,
       boolean awaited,
       boolean alone) {
     Map<String, NodeReport> reports = reports(selected, view);
-    Set<String> unheld = unheld(addresses, reports.values());
-    Map<String, Map<String, String>> owners = new TreeMap<>();
+    Set<IpAddress> unheld = unheld(addresses, reports.values());
+    Map<IpAddress, Map<String, String>> owners = new TreeMap<>();
     Set<String> strangers = new TreeSet<>();
     reports.forEach(
         (node, report) -> {
           for (NodeReport.Nic nic : report.interfaces()) {
             nic.addresses().stream()
-                .map(Ipv4::host)
+                .map(IpPrefix::address)
                 .filter(unheld::contains)
                 .forEach(
                     address ->
@@ -93,8 +94,9 @@ public record FormerOwners(
   }
 
   /** Virtual IPs that no keepalived of Mainstay holds. */
-  private static Set<String> unheld(Collection<String> addresses, Collection<NodeReport> reports) {
-    Set<String> unheld = new TreeSet<>(addresses);
+  private static Set<IpAddress> unheld(
+      Collection<IpAddress> addresses, Collection<NodeReport> reports) {
+    Set<IpAddress> unheld = new TreeSet<>(addresses);
     reports.stream()
         .flatMap(report -> report.vrrp().stream())
         .filter(vrrp -> vrrp.state().equals("MASTER"))
@@ -117,12 +119,12 @@ public record FormerOwners(
   }
 
   /** Names of the nodes that have the address. */
-  public Set<String> of(String address) {
+  public Set<String> of(IpAddress address) {
     return new TreeSet<>(nodes.getOrDefault(address, Map.of()).keySet());
   }
 
   /** Whether one of these nodes has this hardware address. */
-  public boolean isNodes(String address, String hardwareAddress) {
+  public boolean isNodes(IpAddress address, String hardwareAddress) {
     return nodes.getOrDefault(address, Map.of()).containsValue(hardwareAddress);
   }
 }

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.TreeSet;
  * @param leased whether a Lease decides who holds the address
  */
 public record HolderViews(
-    String address,
+    IpAddress address,
     Set<String> claims,
     Set<String> kernels,
     Map<String, String> network,
@@ -30,7 +31,7 @@ public record HolderViews(
     boolean leased) {
 
   /** Joins what the replicas see; {@code sights} by node of the replica. */
-  static HolderViews of(String address, Map<String, HolderSight> sights, boolean leased) {
+  static HolderViews of(IpAddress address, Map<String, HolderSight> sights, boolean leased) {
     Set<String> claims = new TreeSet<>();
     Set<String> kernels = new TreeSet<>();
     Set<String> heard = new TreeSet<>();

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -33,24 +34,24 @@ import java.util.stream.Collectors;
  * @param ports by virtual IP, by node of a replica, what it found on the clients' port
  */
 public record Holders(
-    Map<String, AddressView> answers,
+    Map<IpAddress, AddressView> answers,
     HolderSight own,
     Set<String> reporting,
     List<HolderViews> views,
     Set<String> replicas,
-    Set<String> dead,
-    Map<String, Map<String, PortCheck>> ports) {
+    Set<IpAddress> dead,
+    Map<IpAddress, Map<String, PortCheck>> ports) {
   /** Longer than every planned move. */
   private static final Duration DEAD = Duration.ofSeconds(10);
 
   /** For decisions that do not concern the clients' port. */
   public Holders(
-      Map<String, AddressView> answers,
+      Map<IpAddress, AddressView> answers,
       HolderSight own,
       Set<String> reporting,
       List<HolderViews> views,
       Set<String> replicas,
-      Set<String> dead) {
+      Set<IpAddress> dead) {
     this(answers, own, reporting, views, replicas, dead, Map.of());
   }
 
@@ -66,14 +67,14 @@ public record Holders(
    *     an address
    */
   public static Holders of(
-      List<String> addresses,
+      List<IpAddress> addresses,
       Set<String> nodes,
       EndpointView view,
       Instant now,
       String self,
       Map<String, HolderSight> peers,
-      Map<String, String> leases) {
-    Map<String, AddressView> answers = new TreeMap<>();
+      Map<IpAddress, String> leases) {
+    Map<IpAddress, AddressView> answers = new TreeMap<>();
     view.addresses()
         .forEach(
             (address, seen) -> {
@@ -107,8 +108,8 @@ public record Holders(
         ports(all));
   }
 
-  private static Map<String, Map<String, PortCheck>> ports(Map<String, HolderSight> sights) {
-    Map<String, Map<String, PortCheck>> ports = new TreeMap<>();
+  private static Map<IpAddress, Map<String, PortCheck>> ports(Map<String, HolderSight> sights) {
+    Map<IpAddress, Map<String, PortCheck>> ports = new TreeMap<>();
     sights.forEach(
         (replica, sight) ->
             sight
@@ -119,8 +120,8 @@ public record Holders(
     return ports;
   }
 
-  private static Set<String> dead(Map<String, AddressView> answers, Instant now) {
-    Set<String> dead = new TreeSet<>();
+  private static Set<IpAddress> dead(Map<IpAddress, AddressView> answers, Instant now) {
+    Set<IpAddress> dead = new TreeSet<>();
     answers.forEach(
         (address, seen) -> {
           Instant since = seen.downSince();
@@ -132,8 +133,9 @@ public record Holders(
   }
 
   /** The Lease of a dead node names it for a while, although nobody has the address. */
-  private static Map<String, Set<String>> claims(Map<String, String> leases, Set<String> heard) {
-    Map<String, Set<String>> claims = new TreeMap<>();
+  private static Map<IpAddress, Set<String>> claims(
+      Map<IpAddress, String> leases, Set<String> heard) {
+    Map<IpAddress, Set<String>> claims = new TreeMap<>();
     leases.forEach(
         (address, node) -> {
           if (heard.contains(node)) {
@@ -143,9 +145,9 @@ public record Holders(
     return claims;
   }
 
-  private static Map<String, Set<String>> among(
-      Set<String> nodes, List<String> addresses, Map<String, Set<String>> seen) {
-    Map<String, Set<String>> ours = new TreeMap<>();
+  private static Map<IpAddress, Set<String>> among(
+      Set<String> nodes, List<IpAddress> addresses, Map<IpAddress, Set<String>> seen) {
+    Map<IpAddress, Set<String>> ours = new TreeMap<>();
     addresses.forEach(a -> ours.put(a, among(nodes, seen.getOrDefault(a, Set.of()))));
     return ours;
   }
@@ -183,8 +185,8 @@ public record Holders(
     return sole;
   }
 
-  private Map<String, Set<String>> nodesByAddress() {
-    Map<String, Set<String>> all = new TreeMap<>();
+  private Map<IpAddress, Set<String>> nodesByAddress() {
+    Map<IpAddress, Set<String>> all = new TreeMap<>();
     own.kernels().forEach((address, nodes) -> all.put(address, new TreeSet<>(nodes)));
     answers.forEach(
         (address, answer) -> {
@@ -197,13 +199,13 @@ public record Holders(
   }
 
   /** By virtual IP, the node that keepalived, kernel and network agree on; empty if they do not. */
-  public Map<String, Optional<String>> agreed() {
-    Map<String, Optional<String>> holders = new TreeMap<>();
+  public Map<IpAddress, Optional<String>> agreed() {
+    Map<IpAddress, Optional<String>> holders = new TreeMap<>();
     views.forEach(view -> holders.put(view.address(), agreed(view.address())));
     return holders;
   }
 
-  private Optional<String> agreed(String address) {
+  private Optional<String> agreed(IpAddress address) {
     Set<String> kernel = own.kernels().getOrDefault(address, Set.of());
     String named = own.answers().get(address);
     if (kernel.isEmpty()) {
@@ -219,8 +221,8 @@ public record Holders(
   }
 
   /** By virtual IP that several kernels have, the nodes of these kernels. */
-  public Map<String, Set<String>> inSeveralKernels() {
-    Map<String, Set<String>> found = new TreeMap<>(own.kernels());
+  public Map<IpAddress, Set<String>> inSeveralKernels() {
+    Map<IpAddress, Set<String>> found = new TreeMap<>(own.kernels());
     found.values().removeIf(nodes -> nodes.size() < 2);
     return found;
   }
@@ -228,7 +230,7 @@ public record Holders(
   /**
    * By virtual IP for which a single source names several nodes, all nodes that any source names.
    */
-  public Map<String, Set<String>> contested() {
+  public Map<IpAddress, Set<String>> contested() {
     return views.stream()
         .filter(HolderViews::severalHolders)
         .collect(Collectors.toMap(HolderViews::address, HolderViews::named));
@@ -243,7 +245,7 @@ public record Holders(
   }
 
   /** The same for some of the virtual IPs. */
-  public Optional<Line> doubt(Predicate<String> addresses) {
+  public Optional<Line> doubt(Predicate<IpAddress> addresses) {
     return doubt(views.stream().filter(view -> addresses.test(view.address())).toList());
   }
 
@@ -285,12 +287,13 @@ public record Holders(
    * answer. A replica on the holder gets an answer from its own kernel even if the network fails,
    * so its answer does not prove that clients can reach the address.
    */
-  public Map<String, Set<String>> oneSided() {
+  public Map<IpAddress, Set<String>> oneSided() {
     return oneSided(views, replicas);
   }
 
-  static Map<String, Set<String>> oneSided(List<HolderViews> views, Collection<String> replicas) {
-    Map<String, Set<String>> from = new TreeMap<>();
+  static Map<IpAddress, Set<String>> oneSided(
+      List<HolderViews> views, Collection<String> replicas) {
+    Map<IpAddress, Set<String>> from = new TreeMap<>();
     for (HolderViews view : views) {
       Set<String> elsewhere = new TreeSet<>(replicas);
       elsewhere.removeAll(view.network().values());

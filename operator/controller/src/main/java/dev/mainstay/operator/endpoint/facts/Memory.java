@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.facts;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ public final class Memory {
   public final Set<String> offline = new HashSet<>();
 
   /** Virtual IPs that no node has or could take. */
-  public final Stopwatch<String> idle;
+  public final Stopwatch<IpAddress> idle;
 
   /** Nodes that stopped announcing an address. Used only with BGP. */
   public final Withdrawals withdrawals = new Withdrawals();
@@ -75,7 +76,7 @@ public final class Memory {
   public @Nullable String lastHolder;
 
   /** Virtual IPs that the removal has left there. */
-  public Set<String> kept = Set.of();
+  public Set<IpAddress> kept = Set.of();
 
   private @Nullable Made made;
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -30,14 +31,14 @@ import java.util.stream.Stream;
  * @param firstRouterId from which the router ids were given; empty if an older version gave them
  */
 public record RunningConfig(
-    Set<String> addresses,
+    Set<IpAddress> addresses,
     Set<Integer> ports,
     Optional<Map<String, String>> nodeLabels,
     Optional<Integer> firstRouterId) {
   public static final RunningConfig NONE =
       new RunningConfig(Set.of(), Set.of(), Optional.empty(), Optional.empty());
 
-  private static final Pattern ADDRESS = Pattern.compile(" address=([0-9.]+)/");
+  private static final Pattern ADDRESS = Pattern.compile(" address=([^/ ]+)/");
   private static final Pattern BIND =
       Pattern.compile("(?m)^frontend api\\n +bind \\S*:(\\d{1,5}) ");
   private static final Pattern SERVER = Pattern.compile("(?m)^ +server \\S+ \\S+:(\\d{1,5}) ");
@@ -50,15 +51,13 @@ public record RunningConfig(
   /** Reads the objects of one endpoint. */
   public static RunningConfig of(
       Collection<DaemonSet> daemonSets, Collection<Pod> pods, Collection<ConfigMap> configMaps) {
-    Set<String> addresses = new TreeSet<>();
+    Set<IpAddress> addresses = new TreeSet<>();
     configMaps.stream()
         .flatMap(RunningConfig::data)
         .filter(file -> ConfigMaps.vipNode(file.getKey()).isPresent())
         .flatMap(file -> ADDRESS.matcher(file.getValue()).results())
-        .forEach(address -> addresses.add(address.group(1)));
-    daemonSets.stream()
-        .flatMap(set -> Stream.ofNullable(Labels.annotation(set, Labels.ADDRESSES)))
-        .forEach(named -> addresses.addAll(Stream.of(named.split(",", -1)).toList()));
+        .forEach(address -> IpAddress.parse(address.group(1)).ifPresent(addresses::add));
+    daemonSets.forEach(set -> addresses.addAll(Labels.addresses(set)));
     Set<String> mounted = mounted(daemonSets, pods);
     return new RunningConfig(
         addresses,

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.NodeSelector;
 import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class ServedSpec {
         .toList();
   }
 
-  private static VirtualIP virtualIp(Snapshot seen, String address) {
+  private static VirtualIP virtualIp(Snapshot seen, IpAddress address) {
     List<String> nics =
         Stream.ofNullable(seen.allocation().instances().get(address))
             .flatMap(instance -> instance.seats().values().stream())
@@ -63,6 +64,6 @@ public final class ServedSpec {
             .filter(nic -> !nic.equals(Placement.LOOPBACK))
             .distinct()
             .toList();
-    return new VirtualIP(address, nics.size() == 1 ? nics.getFirst() : null, null);
+    return new VirtualIP(address.toString(), nics.size() == 1 ? nics.getFirst() : null, null);
   }
 }

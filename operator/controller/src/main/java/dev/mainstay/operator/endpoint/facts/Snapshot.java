@@ -15,7 +15,10 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
@@ -64,7 +67,7 @@ public record Snapshot(
     Map<Component, String> refusals,
     Map<String, ConfigMap> configMaps,
     Map<String, String> writtenVrrp,
-    Set<String> served,
+    Set<IpAddress> served,
     DataPlanes planes,
     Allocation allocation,
     Verdict numbers,
@@ -90,7 +93,7 @@ public record Snapshot(
   public record Cluster(
       List<Node> nodes,
       int apiPort,
-      List<String> serviceRanges,
+      List<IpPrefix> serviceRanges,
       List<Other> older,
       List<NamedServer> servers,
       Layout found) {
@@ -134,8 +137,12 @@ public record Snapshot(
   }
 
   /** The virtual IPs, in the order of the spec. */
-  public List<String> addresses() {
-    return spec().addresses();
+  public List<IpAddress> addresses() {
+    return VirtualAddress.addresses(spec());
+  }
+
+  public List<VirtualAddress> virtualIps() {
+    return VirtualAddress.of(spec());
   }
 
   /** Decides which process answers when a client connects to a virtual IP. */
@@ -156,9 +163,9 @@ public record Snapshot(
   }
 
   /** By selected node, its address; empty text if the Node names none. */
-  public Map<String, String> nodeAddresses() {
-    Map<String, String> addresses = new TreeMap<>();
-    nodes.forEach((name, node) -> addresses.put(name, node.internalIp().orElse("")));
+  public Map<String, Optional<IpAddress>> nodeAddresses() {
+    Map<String, Optional<IpAddress>> addresses = new TreeMap<>();
+    nodes.forEach((name, node) -> addresses.put(name, node.internalIp()));
     return addresses;
   }
 
@@ -218,7 +225,7 @@ public record Snapshot(
   }
 
   /** Whether a node's configuration names the virtual IP. Until then nobody should have it. */
-  public boolean isConfigured(String address) {
+  public boolean isConfigured(IpAddress address) {
     return writtenVrrp.values().stream().anyMatch(text -> NodeHead.names(text, address));
   }
 
@@ -228,8 +235,8 @@ public record Snapshot(
   }
 
   /** With BGP: by virtual IP, the nodes that announce it to their routers. */
-  public Map<String, Set<String>> announcing() {
-    Map<String, Set<String>> announcing = new TreeMap<>();
+  public Map<IpAddress, Set<String>> announcing() {
+    Map<IpAddress, Set<String>> announcing = new TreeMap<>();
     addresses().forEach(address -> announcing.put(address, new TreeSet<>()));
     reports()
         .forEach(

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,19 +27,19 @@ public final class Withdrawals {
   private static final Duration KEPT = Duration.ofMinutes(1);
 
   /** By virtual IP, the nodes that announced it last; null before the first snapshot. */
-  private @Nullable Map<String, Set<String>> before;
+  private @Nullable Map<IpAddress, Set<String>> before;
 
   private List<Transition> moves = List.of();
 
   /** Compares with the last snapshot. Returns the moves of the last minute. */
   public List<Transition> next(Snapshot seen) {
-    Map<String, Set<String>> known = before == null ? fromStatus(seen) : before;
-    Map<String, Set<String>> now = new TreeMap<>();
+    Map<IpAddress, Set<String>> known = before == null ? fromStatus(seen) : before;
+    Map<IpAddress, Set<String>> now = new TreeMap<>();
     List<Transition> next =
         new ArrayList<>(
             moves.stream().filter(move -> move.at().plus(KEPT).isAfter(seen.now())).toList());
-    for (Map.Entry<String, Set<String>> entry : seen.announcing().entrySet()) {
-      String address = entry.getKey();
+    for (Map.Entry<IpAddress, Set<String>> entry : seen.announcing().entrySet()) {
+      IpAddress address = entry.getKey();
       Set<String> last = known.getOrDefault(address, Set.of());
       var remaining = new TreeSet<>(entry.getValue());
       last.stream().filter(node -> isOnlySilent(seen, node)).forEach(remaining::add);
@@ -57,11 +58,12 @@ public final class Withdrawals {
   }
 
   /** A new leader knows from the status who announced the addresses. */
-  private static Map<String, Set<String>> fromStatus(Snapshot seen) {
-    Map<String, Set<String>> known = new TreeMap<>();
+  private static Map<IpAddress, Set<String>> fromStatus(Snapshot seen) {
+    Map<IpAddress, Set<String>> known = new TreeMap<>();
     Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
         .flatMap(List::stream)
-        .forEach(vip -> known.put(vip.address(), announcers(vip)));
+        .forEach(
+            vip -> IpAddress.parse(vip.address()).ifPresent(a -> known.put(a, announcers(vip))));
     return known;
   }
 

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.AddressProbe;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
@@ -25,10 +26,10 @@ public final class AddressConflicts {
    * IP. The node's backend and VRRP source would then be the virtual IP itself.
    */
   public static Verdict noKubeletTookOurs(Snapshot seen) {
-    for (String address : seen.addresses()) {
+    for (IpAddress address : seen.addresses()) {
       List<String> nodes =
           seen.cluster().nodes().stream()
-              .filter(node -> node.addresses().contains(address))
+              .filter(node -> node.lists(address))
               .map(Node::name)
               .sorted()
               .toList();
@@ -62,7 +63,7 @@ public final class AddressConflicts {
    * keep it. An address that is already served answers because of us, so it is not checked.
    */
   public static Verdict nobodyHasNewOnes(Snapshot seen) {
-    for (String address : seen.addresses()) {
+    for (IpAddress address : seen.addresses()) {
       if (seen.served().contains(address)) {
         continue;
       }
@@ -112,7 +113,7 @@ public final class AddressConflicts {
   }
 
   /** Checks whether the nodes that have the address may keep it. */
-  private static Verdict nodesHave(Snapshot seen, String address, AddressProbe.Use use) {
+  private static Verdict nodesHave(Snapshot seen, IpAddress address, AddressProbe.Use use) {
     Set<String> nodes = seen.former().of(address);
     String other = use.hardwareAddress();
     if (other != null && !seen.former().isNodes(address, other)) {
@@ -147,9 +148,9 @@ public final class AddressConflicts {
    * The operator may read only the default Lease of kube-vip. Another kube-vip is known by its
    * port, but so is one that serves only Services, and only the user can tell them apart.
    */
-  private static Verdict noUnknownKubeVip(Snapshot seen, String address) {
+  private static Verdict noUnknownKubeVip(Snapshot seen, IpAddress address) {
     Consent consent = Consent.of(seen, Labels.ADOPT);
-    if (seen.former().kubeVip() != null || consent.covers(address)) {
+    if (seen.former().kubeVip() != null || consent.covers(address.toString())) {
       return new Allow();
     }
     return seen.nodeFacts().stream()
@@ -174,7 +175,7 @@ public final class AddressConflicts {
                             field(seen, address),
                             node.name(),
                             FormerOwners.KUBE_VIP_PORT,
-                            consent.command(address))))
+                            consent.command(address.toString()))))
         .orElse(new Allow());
   }
 
@@ -185,7 +186,7 @@ public final class AddressConflicts {
         .anyMatch(vrrp -> Set.of("MASTER", "BACKUP", "FAULT").contains(vrrp.state()));
   }
 
-  private static Verdict leftBehind(Snapshot seen, String address, String deleted) {
+  private static Verdict leftBehind(Snapshot seen, IpAddress address, String deleted) {
     return new Reject(
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
@@ -194,7 +195,7 @@ public final class AddressConflicts {
                 .formatted(deleted, seen.leftovers().removal(List.of(deleted))));
   }
 
-  private static String field(Snapshot seen, String address) {
+  private static String field(Snapshot seen, IpAddress address) {
     return "spec.virtualIPs[%d].address %s".formatted(seen.addresses().indexOf(address), address);
   }
 }

@@ -3,9 +3,10 @@ package dev.mainstay.operator.endpoint.gate;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.address;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Ipv4;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
@@ -21,9 +22,9 @@ import java.util.Map;
 final class AddressPolicy {
   private AddressPolicy() {}
 
-  static Verdict belongsToThisResource(Snapshot seen, VirtualIP vip) {
+  static Verdict belongsToThisResource(Snapshot seen, VirtualAddress vip) {
     return seen.cluster().older().stream()
-        .filter(o -> o.spec().virtualIPs().stream().anyMatch(v -> same(v, vip)))
+        .filter(o -> VirtualAddress.addresses(o.spec()).contains(vip.address()))
         .findFirst()
         .<Verdict>map(
             other ->
@@ -36,11 +37,10 @@ final class AddressPolicy {
   }
 
   /** Another resource serves an address that its spec has lost while that edit is held back. */
-  private static Verdict isServedByNoOther(Snapshot seen, VirtualIP vip) {
+  private static Verdict isServedByNoOther(Snapshot seen, VirtualAddress vip) {
     return seen.planes().others().entrySet().stream()
         .filter(other -> !seen.served().contains(vip.address()))
-        .filter(
-            other -> other.getValue().addresses().stream().anyMatch(a -> a.equals(vip.address())))
+        .filter(other -> other.getValue().addresses().contains(vip.address()))
         .map(Map.Entry::getKey)
         .filter(other -> !seen.leftovers().names().contains(other))
         .findFirst()
@@ -54,9 +54,9 @@ final class AddressPolicy {
         .orElse(new Allow());
   }
 
-  static Verdict isNoNodesAddress(Snapshot seen, VirtualIP vip) {
+  static Verdict isNoNodesAddress(Snapshot seen, VirtualAddress vip) {
     boolean taken =
-        seen.cluster().nodes().stream().anyMatch(n -> n.addresses().contains(vip.address()))
+        seen.cluster().nodes().stream().anyMatch(n -> n.lists(vip.address()))
             || (!seen.served().contains(vip.address()) && isOnlyAddress(seen, vip));
     return taken
         ? new Reject(
@@ -71,31 +71,31 @@ final class AddressPolicy {
    * subnet, somebody added this one by hand, often with the subnet's prefix length, and the node
    * may keep it.
    */
-  private static boolean isOnlyAddress(Snapshot seen, VirtualIP vip) {
-    List<String> virtualIps = seen.addresses();
+  private static boolean isOnlyAddress(Snapshot seen, VirtualAddress vip) {
+    List<IpAddress> virtualIps = seen.addresses();
     return seen.nodeFacts().stream()
         .flatMap(node -> node.agent().stream())
         .flatMap(agent -> agent.interfaces().stream())
         .anyMatch(
             nic ->
                 nic.addresses().stream()
-                    .filter(cidr -> !cidr.endsWith("/32"))
-                    .filter(cidr -> Ipv4.host(cidr).equals(vip.address()))
+                    .filter(cidr -> !cidr.isHost())
+                    .filter(cidr -> cidr.address().equals(vip.address()))
                     .anyMatch(
                         cidr ->
                             nic.addresses().stream()
-                                .map(Ipv4::host)
+                                .map(IpPrefix::address)
                                 .filter(other -> !virtualIps.contains(other))
-                                .noneMatch(other -> Ipv4.contains(cidr, other))));
+                                .noneMatch(other -> cidr.contains(other))));
   }
 
-  static Verdict isOutsidePodRanges(Snapshot seen, VirtualIP vip) {
-    List<String> ranges =
+  static Verdict isOutsidePodRanges(Snapshot seen, VirtualAddress vip) {
+    List<IpPrefix> ranges =
         seen.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
     return outside(seen, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
   }
 
-  static Verdict isOutsideServiceRanges(Snapshot seen, VirtualIP vip) {
+  static Verdict isOutsideServiceRanges(Snapshot seen, VirtualAddress vip) {
     return outside(
         seen,
         vip,
@@ -105,9 +105,13 @@ final class AddressPolicy {
   }
 
   private static Verdict outside(
-      Snapshot seen, VirtualIP vip, Collection<String> ranges, String what, EndpointReason reason) {
+      Snapshot seen,
+      VirtualAddress vip,
+      Collection<IpPrefix> ranges,
+      String what,
+      EndpointReason reason) {
     return ranges.stream()
-        .filter(range -> Ipv4.contains(range, vip.address()))
+        .filter(range -> range.contains(vip.address()))
         .findFirst()
         .<Verdict>map(
             range ->
@@ -116,9 +120,5 @@ final class AddressPolicy {
                     "%s: %s lies in the %s %s. Choose a free address of the nodes' subnet."
                         .formatted(subject(seen), address(seen, vip), what, range)))
         .orElse(new Allow());
-  }
-
-  private static boolean same(VirtualIP a, VirtualIP b) {
-    return a.address().equals(b.address());
   }
 }

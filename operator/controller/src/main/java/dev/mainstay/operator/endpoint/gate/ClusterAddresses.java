@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.gate;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import java.util.LinkedHashMap;
@@ -18,8 +19,8 @@ final class ClusterAddresses {
 
   static Verdict stay(Snapshot seen) {
     Consent consent = Consent.of(seen, Labels.GIVE_UP);
-    for (String address : new TreeSet<>(seen.planes().given())) {
-      if (seen.addresses().contains(address) || consent.covers(address)) {
+    for (IpAddress address : new TreeSet<>(seen.planes().given())) {
+      if (seen.addresses().contains(address) || consent.covers(address.toString())) {
         continue;
       }
       Optional<String> use = use(seen, address);
@@ -30,15 +31,18 @@ final class ClusterAddresses {
                     + " back until the cluster uses another: docs/existing-cluster.md. To remove it"
                     + " on purpose, and cut its clients off: %s")
                 .formatted(
-                    EndpointPolicy.subject(seen), address, use.get(), consent.command(address)));
+                    EndpointPolicy.subject(seen),
+                    address,
+                    use.get(),
+                    consent.command(address.toString())));
       }
     }
     return new Verdict.Allow();
   }
 
   /** Who names the address. A name that does not resolve counts only while the address works. */
-  private static Optional<String> use(Snapshot seen, String address) {
-    Map<String, Set<String>> resolved = seen.surroundings().resolved();
+  private static Optional<String> use(Snapshot seen, IpAddress address) {
+    Map<String, Set<IpAddress>> resolved = seen.surroundings().resolved();
     Map<String, String> servers = new LinkedHashMap<>();
     seen.cluster().servers().forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
     seen.view().kubeletServers().forEach((node, url) -> servers.put("the kubelet of " + node, url));

@@ -1,13 +1,14 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class EditPolicy {
                 routerId(seen).stream(),
                 nodes(seen).stream(),
                 port(seen).stream(),
-                seen.spec().virtualIPs().stream().flatMap(vip -> nic(seen, vip).stream()))
+                seen.virtualIps().stream().flatMap(vip -> nic(seen, vip).stream()))
             .flatMap(verdicts -> verdicts)
             .toList());
   }
@@ -123,7 +124,7 @@ public final class EditPolicy {
                         .formatted(wanted, served(seen), port)));
   }
 
-  private static Optional<Verdict> nic(Snapshot seen, VirtualIP vip) {
+  private static Optional<Verdict> nic(Snapshot seen, VirtualAddress vip) {
     if (seen.spec().routed() || !seen.planes().serving().contains(vip.address())) {
       return Optional.empty();
     }
@@ -156,7 +157,7 @@ public final class EditPolicy {
   }
 
   /** Whether the spec takes the address from an interface that could go on serving it. */
-  private static boolean leaves(NodeFacts node, VirtualIP vip, Seat seat) {
+  private static boolean leaves(NodeFacts node, VirtualAddress vip, Seat seat) {
     if (vip.iface() != null) {
       return !vip.iface().equals(seat.iface());
     }
@@ -165,12 +166,12 @@ public final class EditPolicy {
             .flatMap(agent -> agent.interfaces().stream())
             .filter(nic -> nic.name().equals(seat.iface()))
             .flatMap(nic -> nic.addresses().stream())
-            .anyMatch(cidr -> cidr.startsWith(seat.source() + "/"));
+            .anyMatch(cidr -> cidr.address().equals(seat.source()));
     return intact
         && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
   }
 
-  private static Map<String, Seat> seats(Snapshot seen, String address) {
+  private static Map<String, Seat> seats(Snapshot seen, IpAddress address) {
     var instance = seen.allocation().instances().get(address);
     return instance == null ? Map.of() : instance.seats();
   }
@@ -194,6 +195,6 @@ public final class EditPolicy {
   }
 
   private static String served(Snapshot seen) {
-    return String.join(", ", new TreeSet<>(seen.planes().serving()));
+    return IpAddress.join(", ", new TreeSet<>(seen.planes().serving()));
   }
 }

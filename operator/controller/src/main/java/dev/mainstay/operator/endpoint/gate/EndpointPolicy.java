@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
@@ -33,7 +33,7 @@ public final class EndpointPolicy {
     verdicts.add(NodePolicy.nodesAreComplete(seen));
     verdicts.add(NodePolicy.nodesAreSelected(seen));
     verdicts.add(PortPolicy.isOurs(seen));
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
+    for (VirtualAddress vip : seen.virtualIps()) {
       verdicts.add(AddressPolicy.belongsToThisResource(seen, vip));
       verdicts.add(AddressPolicy.isNoNodesAddress(seen, vip));
       verdicts.add(AddressPolicy.isOutsidePodRanges(seen, vip));
@@ -46,7 +46,7 @@ public final class EndpointPolicy {
     return Verdict.strictest(verdicts);
   }
 
-  static Verdict interfacesExist(Snapshot seen, VirtualIP vip) {
+  static Verdict interfacesExist(Snapshot seen, VirtualAddress vip) {
     Set<String> seated = seated(seen, vip);
     List<NodeFacts> reporting =
         seen.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
@@ -65,7 +65,7 @@ public final class EndpointPolicy {
   }
 
   /** Nodes that were given the address, on the interface that the spec names now. */
-  private static Set<String> seated(Snapshot seen, VirtualIP vip) {
+  private static Set<String> seated(Snapshot seen, VirtualAddress vip) {
     Allocation.Instance instance = seen.allocation().instances().get(vip.address());
     if (instance == null || !seen.served().contains(vip.address())) {
       return Set.of();
@@ -76,7 +76,7 @@ public final class EndpointPolicy {
         .collect(Collectors.toSet());
   }
 
-  private static Verdict noPlace(Snapshot seen, VirtualIP vip, NodeFacts node) {
+  private static Verdict noPlace(Snapshot seen, VirtualAddress vip, NodeFacts node) {
     Optional<NodeFacts.Nic> nic = Placement.interfaceFor(node, vip);
     if (nic.isPresent()) {
       return new Reject(
@@ -120,7 +120,7 @@ public final class EndpointPolicy {
   }
 
   /** Checked only before the address is served, because later the node may be away for a while. */
-  static Verdict preferredNodeIsSelected(Snapshot seen, VirtualIP vip) {
+  static Verdict preferredNodeIsSelected(Snapshot seen, VirtualAddress vip) {
     String preferred = vip.preferredNode();
     return preferred == null
             || seen.served().contains(vip.address())
@@ -149,12 +149,12 @@ public final class EndpointPolicy {
     return "ControlPlaneEndpoint " + seen.name();
   }
 
-  static String field(Snapshot seen, VirtualIP vip, String name) {
-    return "spec.virtualIPs[%d].%s".formatted(seen.spec().virtualIPs().indexOf(vip), name);
+  static String field(Snapshot seen, VirtualAddress vip, String name) {
+    return "spec.virtualIPs[%d].%s".formatted(vip.index(), name);
   }
 
   /** Describes the address by its field and value. */
-  static String address(Snapshot seen, VirtualIP vip) {
+  static String address(Snapshot seen, VirtualAddress vip) {
     return field(seen, vip, "address") + " " + vip.address();
   }
 }

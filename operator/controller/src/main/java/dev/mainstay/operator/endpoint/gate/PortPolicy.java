@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.gate;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -43,8 +44,8 @@ public final class PortPolicy {
         .orElse(new Allow());
   }
 
-  private static boolean leftBy(Snapshot seen, String address, String deleted) {
-    return address != null && seen.leftovers().owner(address).filter(deleted::equals).isPresent();
+  private static boolean leftBy(Snapshot seen, IpAddress address, String deleted) {
+    return seen.leftovers().owner(address).filter(deleted::equals).isPresent();
   }
 
   private static Verdict taken(Snapshot seen, String other) {

@@ -2,9 +2,11 @@ package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Ipv4;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
@@ -12,8 +14,6 @@ import dev.mainstay.operator.status.Verdict.Reject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class SpecPolicy {
     verdicts.addAll(textsAreInTheirGrammar(seen));
     verdicts.add(nodesAreFewEnough(seen));
     verdicts.add(nodesDiffer(seen));
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
+    for (VirtualAddress vip : seen.virtualIps()) {
       verdicts.add(addressIsAHosts(seen, vip));
     }
     return verdicts;
@@ -50,21 +50,16 @@ final class SpecPolicy {
 
   private static List<Verdict> textsAreInTheirGrammar(Snapshot seen) {
     List<Verdict> verdicts = new ArrayList<>();
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
-      if (vip.address() == null || Ipv4.parse(vip.address()).isEmpty()) {
-        verdicts.add(
-            malformed(
-                seen,
-                EndpointPolicy.field(seen, vip, "address"),
-                vip.address(),
-                "an IPv4 address"));
+    List<VirtualIP> entries = seen.spec().virtualIPs();
+    for (VirtualIP vip : entries) {
+      String field = "spec.virtualIPs[%d].".formatted(entries.indexOf(vip));
+      if (IpAddress.parse(String.valueOf(vip.address()))
+          .filter(address -> address.family() == Family.IPV4)
+          .isEmpty()) {
+        verdicts.add(malformed(seen, field + "address", vip.address(), "an IPv4 address"));
       }
-      verdicts.add(
-          matches(
-              seen, EndpointPolicy.field(seen, vip, "interface"), vip.iface(), NodeFacts.Nic.NAME));
-      verdicts.add(
-          matches(
-              seen, EndpointPolicy.field(seen, vip, "preferredNode"), vip.preferredNode(), NODE));
+      verdicts.add(matches(seen, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
+      verdicts.add(matches(seen, field + "preferredNode", vip.preferredNode(), NODE));
     }
     verdicts.add(matches(seen, "spec.healthCheck.path", seen.spec().healthCheck().path(), PATH));
     seen.spec()
@@ -111,9 +106,9 @@ final class SpecPolicy {
    * would count one API server twice.
    */
   private static Verdict nodesDiffer(Snapshot seen) {
-    Map<String, String> nodeByAddress = new TreeMap<>();
+    Map<IpAddress, String> nodeByAddress = new TreeMap<>();
     for (NodeFacts node : seen.nodeFacts()) {
-      String address = node.address();
+      IpAddress address = node.address();
       String other = address == null ? null : nodeByAddress.put(address, node.name());
       if (other != null) {
         return new Reject(
@@ -126,12 +121,12 @@ final class SpecPolicy {
     return new Allow();
   }
 
-  private static Verdict addressIsAHosts(Snapshot seen, VirtualIP vip) {
+  private static Verdict addressIsAHosts(Snapshot seen, VirtualAddress vip) {
     return seen.nodeFacts().stream()
         .flatMap(node -> node.agent().stream())
         .flatMap(agent -> agent.interfaces().stream())
         .flatMap(nic -> nic.addresses().stream())
-        .filter(cidr -> isEdge(cidr, vip.address()))
+        .filter(cidr -> cidr.reserves(vip.address()))
         .findFirst()
         .<Verdict>map(
             cidr ->
@@ -142,23 +137,6 @@ final class SpecPolicy {
                         + " nodes' subnet (a node has %s). Choose a free address inside of it."
                             .formatted(cidr)))
         .orElse(new Allow());
-  }
-
-  /** The first or last address of a subnet; /31 and /32 have neither. */
-  private static boolean isEdge(String cidr, String address) {
-    OptionalLong ip = Ipv4.parse(address);
-    Optional<Integer> prefix = prefix(cidr);
-    if (ip.isEmpty() || prefix.isEmpty() || prefix.get() > 30 || !Ipv4.contains(cidr, address)) {
-      return false;
-    }
-    long hostBits = (1L << (32 - prefix.get())) - 1;
-    long host = ip.getAsLong() & hostBits;
-    return host == 0 || host == hostBits;
-  }
-
-  private static Optional<Integer> prefix(String cidr) {
-    String digits = cidr.substring(cidr.indexOf('/') + 1);
-    return digits.matches("[0-9]{1,2}") ? Optional.of(Integer.valueOf(digits)) : Optional.empty();
   }
 
   /** Printable and short, because the text goes into conditions, Events and logs. */

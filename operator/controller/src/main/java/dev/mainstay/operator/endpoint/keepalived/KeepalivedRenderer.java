@@ -19,8 +19,9 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
 import dev.mainstay.operator.endpoint.plan.Timing;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -64,24 +65,24 @@ public final class KeepalivedRenderer {
    *     address away
    */
   private record Vrrp(
-      InetAddress address,
+      IpAddress address,
       String networkInterface,
       int routerId,
       int priority,
       boolean preempt,
-      InetAddress source,
-      List<InetAddress> peers) {
+      IpAddress source,
+      List<IpAddress> peers) {
     private static Vrrp of(Instance instance, Candidate self) {
       return new Vrrp(
-          InetAddress.ofLiteral(instance.address()),
+          instance.address(),
           self.iface(),
           instance.routerId(),
           self.priority(),
           self.preempts(),
-          InetAddress.ofLiteral(self.source()),
+          self.source(),
           instance.candidates().stream()
               .filter(other -> !other.node().equals(self.node()))
-              .map(other -> InetAddress.ofLiteral(other.source()))
+              .map(Candidate::source)
               .toList());
     }
   }
@@ -107,12 +108,12 @@ public final class KeepalivedRenderer {
   private void refuseWrongValues() {
     require(!instances.isEmpty(), "no virtual IP for node " + node);
     for (Vrrp vrrp : instances) {
-      int family = vrrp.address().getAddress().length;
+      Family family = vrrp.address().family();
       require(vrrp.routerId() >= 1 && vrrp.routerId() <= 255, "router id " + vrrp.routerId());
       require(vrrp.priority() >= 1 && vrrp.priority() <= 254, "priority " + vrrp.priority());
-      require(vrrp.source().getAddress().length == family, "source of another address family");
-      for (InetAddress peer : vrrp.peers()) {
-        require(peer.getAddress().length == family, "peer of another address family");
+      require(vrrp.source().family() == family, "source of another address family");
+      for (IpAddress peer : vrrp.peers()) {
+        require(peer.family() == family, "peer of another address family");
         require(!peer.equals(vrrp.source()), "node " + node + " is its own peer");
       }
     }
@@ -219,10 +220,10 @@ public final class KeepalivedRenderer {
 
   /** A single node keeps its virtual IP in any case, because no other node could serve it. */
   private static boolean tracksSource(Vrrp vrrp) {
-    return !vrrp.peers().isEmpty() && vrrp.source().getAddress().length == 4;
+    return !vrrp.peers().isEmpty() && vrrp.source().family() == Family.IPV4;
   }
 
-  private static ConfigWord trackFile(InetAddress source) {
+  private static ConfigWord trackFile(IpAddress source) {
     return joined(word("source_"), address(source));
   }
 
@@ -275,6 +276,6 @@ public final class KeepalivedRenderer {
   }
 
   private static ConfigWord loopback(Vrrp vrrp) {
-    return vrrp.source().getAddress().length == 4 ? word("127.0.0.1") : word("::1");
+    return vrrp.source().family() == Family.IPV4 ? word("127.0.0.1") : word("::1");
   }
 }

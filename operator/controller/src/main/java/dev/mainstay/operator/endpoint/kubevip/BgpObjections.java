@@ -6,10 +6,10 @@ import static dev.mainstay.operator.endpoint.kubevip.Objections.subject;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.api.v1alpha1.KubeVip.Peer;
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
-import dev.mainstay.operator.endpoint.plan.Ipv4;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import java.util.List;
@@ -50,18 +50,18 @@ final class BgpObjections {
   }
 
   private static Verdict addressesAreOutside(Snapshot seen) {
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
+    for (VirtualAddress vip : seen.virtualIps()) {
       if (vip.iface() != null) {
         return refused(
             "%s%s.interface is set, but with BGP the address is on the loopback interface. Leave it out."
                 .formatted(subject(seen), field(seen, vip)));
       }
-      Optional<String> subnet =
+      Optional<IpPrefix> subnet =
           seen.nodeFacts().stream()
               .flatMap(node -> node.agent().stream())
               .flatMap(agent -> agent.interfaces().stream())
               .flatMap(nic -> nic.addresses().stream())
-              .filter(cidr -> !cidr.endsWith("/32") && Ipv4.contains(cidr, vip.address()))
+              .filter(cidr -> !cidr.isHost() && cidr.contains(vip.address()))
               .findFirst();
       if (subnet.isPresent()) {
         return refused(

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +18,10 @@ import java.util.TreeSet;
  *
  * @param nodes on which the interface has this name
  */
-record Group(int network, String iface, Set<String> addresses, Set<String> nodes) {
+record Group(int network, String iface, Set<IpAddress> addresses, Set<String> nodes) {
   /** {@code texts}: configurations of the nodes. */
   static Collection<Group> of(EndpointPlan plan, Map<String, String> texts) {
-    Map<String, Integer> networks = Networks.of(plan, texts.values());
+    Map<IpAddress, Integer> networks = Networks.of(plan, texts.values());
     Map<String, Group> groups = new TreeMap<>();
     for (Instance instance : plan.instances()) {
       int network = networks.getOrDefault(instance.address(), 0);

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,12 +22,12 @@ final class Kept {
    * By node, the addresses that it keeps until a kube-vip has them. It keeps none whose network it
    * lacks: nobody could reach it there, and the change would never end.
    */
-  static Map<String, Set<String>> of(Snapshot seen, Connectivity links) {
-    Map<String, Set<String>> kept = new TreeMap<>();
+  static Map<String, Set<IpAddress>> of(Snapshot seen, Connectivity links) {
+    Map<String, Set<IpAddress>> kept = new TreeMap<>();
     seen.writtenVrrp()
         .forEach(
             (node, text) -> {
-              Set<String> addresses = new TreeSet<>();
+              Set<IpAddress> addresses = new TreeSet<>();
               seen.addresses().stream()
                   .filter(
                       address ->
@@ -44,14 +45,14 @@ final class Kept {
    * A link that has just returned counts as down while no program runs on it. So the node lets such
    * an address go only when kube-vip has shown with another one that it starts.
    */
-  private static boolean isOver(Snapshot seen, Connectivity links, String node, String address) {
+  private static boolean isOver(Snapshot seen, Connectivity links, String node, IpAddress address) {
     return links.isOffline(node, address)
         ? seen.addresses().stream().anyMatch(any -> kubeVipHas(seen, any))
         : kubeVipHas(seen, address);
   }
 
   /** Nodes that still run keepalived on the network of this address. */
-  private static List<String> keepaliveds(Snapshot seen, Connectivity links, String address) {
+  private static List<String> keepaliveds(Snapshot seen, Connectivity links, IpAddress address) {
     return seen.writtenVrrp().entrySet().stream()
         .filter(entry -> NodeHead.runsVrrp(entry.getValue()))
         .map(Map.Entry::getKey)
@@ -63,7 +64,7 @@ final class Kept {
    * Before kube-vip runs, an old report may still name the keepalived that has just ended. The
    * answer on the address does not count, because none arrives while its network is dead.
    */
-  private static boolean kubeVipHas(Snapshot seen, String address) {
+  private static boolean kubeVipHas(Snapshot seen, IpAddress address) {
     HolderSight sight = seen.holders().own();
     Set<String> kernels = sight.kernels().getOrDefault(address, Set.of());
     return seen.runsFurther() && kernels.size() == 1 && kernels.equals(sight.claims().get(address));

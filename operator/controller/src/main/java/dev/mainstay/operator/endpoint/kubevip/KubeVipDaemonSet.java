@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -85,7 +86,7 @@ final class KubeVipDaemonSet {
             pod);
     return new DaemonSetBuilder(set)
         .editMetadata()
-        .addToAnnotations(Labels.ADDRESSES, String.join(",", group.addresses()))
+        .addToAnnotations(Labels.ADDRESSES, IpAddress.join(",", group.addresses()))
         .endMetadata()
         .editSpec()
         .editTemplate()
@@ -137,7 +138,7 @@ final class KubeVipDaemonSet {
         env("KUBERNETES_SERVICE_PORT", Integer.toString(api)),
         env("cp_enable", "true"),
         env("svc_enable", "false"),
-        env("address", String.join(",", group.addresses())),
+        env("address", IpAddress.join(",", group.addresses())),
         env("vip_subnet", "32"),
         env("vip_interface", group.iface()),
         env("port", Integer.toString(plan.port())));

@@ -16,6 +16,7 @@ import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import java.util.Collections;
@@ -114,9 +115,9 @@ public final class KubeVipProvider implements Provider {
     if (!s.runs(run.to(), s.writtenVrrp().getOrDefault(run.to(), ""))) {
       return Optional.empty(); // it does not answer for the addresses yet
     }
-    Map<String, Integer> networks = Networks.given(s.writtenVrrp().values());
+    Map<IpAddress, Integer> networks = Networks.given(s.writtenVrrp().values());
     Set<Integer> moving =
-        run.addresses().stream()
+        IpAddress.parseAll(run.addresses()).stream()
             .flatMap(address -> Stream.ofNullable(networks.get(address)))
             .collect(Collectors.toSet());
     // A node that leaves may be the only one whose interface has its name, so its DaemonSet is no

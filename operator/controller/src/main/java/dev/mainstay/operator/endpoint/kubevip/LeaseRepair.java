@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ final class LeaseRepair {
   }
 
   private boolean hasLease(Member member) {
-    Map<String, Set<String>> leases = seen.holders().own().claims();
+    Map<IpAddress, Set<String>> leases = seen.holders().own().claims();
     return member.addresses().stream()
         .anyMatch(
             vrrp -> leases.getOrDefault(vrrp.address(), Set.of()).contains(member.pod().node()));

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.kubevip;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Networks {
   private static final Pattern INSTANCE =
-      Pattern.compile("(?m)^# mainstay instance address=(\\S+)/32 interface=\\S+ network=(\\d)$");
+      Pattern.compile("(?m)^# mainstay instance address=(\\S+)/\\d+ interface=\\S+ network=(\\d)$");
 
   private Networks() {}
 
@@ -28,8 +29,8 @@ final class Networks {
    *
    * @param written configurations of the nodes, which have the numbers that were given before
    */
-  static Map<String, Integer> of(EndpointPlan plan, Collection<String> written) {
-    Map<String, Integer> numbers = given(written);
+  static Map<IpAddress, Integer> of(EndpointPlan plan, Collection<String> written) {
+    Map<IpAddress, Integer> numbers = given(written);
     for (Instance instance : plan.instances()) {
       if (!numbers.containsKey(instance.address())) {
         numbers.put(
@@ -47,11 +48,14 @@ final class Networks {
   }
 
   /** The numbers in these configurations. */
-  static Map<String, Integer> given(Collection<String> written) {
-    Map<String, Integer> numbers = new TreeMap<>();
+  static Map<IpAddress, Integer> given(Collection<String> written) {
+    Map<IpAddress, Integer> numbers = new TreeMap<>();
     written.stream()
         .flatMap(text -> INSTANCE.matcher(text).results())
-        .forEach(m -> numbers.put(m.group(1), Integer.valueOf(m.group(2))));
+        .forEach(
+            m ->
+                IpAddress.parse(m.group(1))
+                    .ifPresent(a -> numbers.put(a, Integer.valueOf(m.group(2)))));
     return numbers;
   }
 

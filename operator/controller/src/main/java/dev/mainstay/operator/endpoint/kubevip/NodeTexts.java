@@ -13,7 +13,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
-import java.net.InetAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,9 +37,9 @@ final class NodeTexts {
       EndpointPlan plan,
       long generation,
       Map<String, String> written,
-      Map<String, Set<String>> kept,
+      Map<String, Set<IpAddress>> kept,
       int takeoverMillis) {
-    Map<String, Integer> networks = Networks.of(plan, written.values());
+    Map<IpAddress, Integer> networks = Networks.of(plan, written.values());
     Map<String, String> texts = new TreeMap<>();
     for (String node : plan.candidates()) {
       texts.put(
@@ -58,8 +58,8 @@ final class NodeTexts {
       EndpointPlan plan,
       String node,
       long generation,
-      Map<String, Integer> networks,
-      Set<String> kept,
+      Map<IpAddress, Integer> networks,
+      Set<IpAddress> kept,
       int takeoverMillis) {
     var file = new ConfigWriter();
     NodeHead.write(file, plan, node, generation, takeoverMillis);
@@ -70,7 +70,7 @@ final class NodeTexts {
               candidate -> {
                 file.line(
                     word("# mainstay instance"),
-                    joined(word("address="), host(InetAddress.ofLiteral(instance.address()))),
+                    joined(word("address="), host(instance.address())),
                     joined(word("interface="), networkInterface(candidate.iface())),
                     joined(word("network="), whole(networks.getOrDefault(instance.address(), 0))));
                 if (!plan.spec().routed()) {
@@ -79,9 +79,9 @@ final class NodeTexts {
                 if (kept.contains(instance.address())) {
                   file.line(
                       word(NodeHead.KEEP),
-                      joined(word("address="), host(InetAddress.ofLiteral(instance.address()))),
+                      joined(word("address="), host(instance.address())),
                       joined(word("interface="), networkInterface(candidate.iface())),
-                      joined(word("source="), address(InetAddress.ofLiteral(candidate.source()))));
+                      joined(word("source="), address(candidate.source())));
                 }
               });
     }
@@ -95,14 +95,14 @@ final class NodeTexts {
             .filter(other -> !other.equals(self))
             .map(Candidate::source)
             .sorted()
-            .flatMap(source -> Stream.of(word(","), address(InetAddress.ofLiteral(source))))
+            .flatMap(source -> Stream.of(word(","), address(source)))
             .skip(1)
             .toArray(ConfigWord[]::new);
     if (others.length > 0) {
       file.line(
           word("# mainstay peers"),
-          joined(word("address="), host(InetAddress.ofLiteral(instance.address()))),
-          joined(word("source="), address(InetAddress.ofLiteral(self.source()))),
+          joined(word("address="), host(instance.address())),
+          joined(word("source="), address(self.source())),
           joined(word("others="), joined(others)));
     }
   }

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -35,7 +35,7 @@ final class Objections {
           subject
               + "spec.failover.preempt is true, but kube-vip has no priorities. Set it to false.");
     }
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
+    for (VirtualAddress vip : seen.virtualIps()) {
       if (vip.preferredNode() != null) {
         return refused(
             "%s%s.preferredNode is set, but kube-vip has no priorities. Leave it out."
@@ -53,7 +53,7 @@ final class Objections {
           "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."
               .formatted(subject, PortSlot.NETWORKS));
     }
-    for (VirtualIP vip : seen.spec().virtualIPs()) {
+    for (VirtualAddress vip : seen.virtualIps()) {
       Set<String> nodes = seen.former().of(vip.address());
       if (!nodes.isEmpty() && !seen.served().contains(vip.address())) {
         return new Reject(
@@ -71,8 +71,8 @@ final class Objections {
     return "ControlPlaneEndpoint " + seen.name() + ": ";
   }
 
-  static String field(Snapshot seen, VirtualIP vip) {
-    return "spec.virtualIPs[%d]".formatted(seen.spec().virtualIPs().indexOf(vip));
+  static String field(Snapshot seen, VirtualAddress vip) {
+    return "spec.virtualIPs[%d]".formatted(vip.index());
   }
 
   static Verdict refused(String message) {

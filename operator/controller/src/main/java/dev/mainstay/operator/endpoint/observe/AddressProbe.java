@@ -1,8 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
@@ -58,11 +57,11 @@ public final class AddressProbe {
 
   /** Opens a connection. Throws the same exceptions as a socket. */
   interface Connection {
-    void attempt(String address, int port) throws IOException;
+    void attempt(IpAddress address, int port) throws IOException;
   }
 
   /** Checks whether the address is in use. Blocks for at most four seconds. */
-  Use ask(String address, int port) {
+  Use ask(IpAddress address, int port) {
     if (isOwn(address)) {
       // The kernel asks no neighbour for it, so an entry of the ARP table may be old. The agents
       // ask the network themselves before keepalived starts.
@@ -80,7 +79,7 @@ public final class AddressProbe {
    * answer at all, because a firewall, or a host that is down, would cost four seconds for each
    * port.
    */
-  Set<Integer> listening(String address, Collection<Integer> ports) {
+  Set<Integer> listening(IpAddress address, Collection<Integer> ports) {
     Set<Integer> found = new TreeSet<>();
     for (int port : new TreeSet<>(ports)) {
       try {
@@ -95,7 +94,7 @@ public final class AddressProbe {
     return found;
   }
 
-  private boolean answers(String address, int port) {
+  private boolean answers(IpAddress address, int port) {
     try {
       connection.attempt(address, port);
       return true;
@@ -104,17 +103,17 @@ public final class AddressProbe {
     }
   }
 
-  private static boolean isOwn(String address) {
+  private static boolean isOwn(IpAddress address) {
     try {
-      return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
+      return NetworkInterface.getByInetAddress(address.inet()) != null;
     } catch (SocketException e) {
       return false;
     }
   }
 
-  private static void connect(String address, int port) throws IOException {
+  private static void connect(IpAddress address, int port) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, port), (int) TIMEOUT.toMillis());
+      socket.connect(address.socket(port), (int) TIMEOUT.toMillis());
     }
   }
 
@@ -135,10 +134,10 @@ public final class AddressProbe {
   }
 
   /** Columns: address, hardware type, flags, hardware address, mask, device. */
-  static Optional<String> hardwareAddress(List<String> arpTable, String address) {
+  static Optional<String> hardwareAddress(List<String> arpTable, IpAddress address) {
     return arpTable.stream()
         .map(line -> line.strip().split("\\s+"))
-        .filter(c -> c.length >= 4 && c[0].equals(address) && c[2].equals(COMPLETE))
+        .filter(c -> c.length >= 4 && c[0].equals(address.toString()) && c[2].equals(COMPLETE))
         .map(c -> c[3])
         .findFirst();
   }

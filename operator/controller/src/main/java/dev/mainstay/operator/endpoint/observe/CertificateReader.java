@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
@@ -45,15 +45,15 @@ final class CertificateReader {
    *
    * @param addresses IP addresses among the subject alternative names, as the JDK writes them
    */
-  record Seen(Set<String> addresses, Instant expires) {}
+  record Seen(Set<IpAddress> addresses, Instant expires) {}
 
   /** Empty if there is no handshake within two seconds, or no readable certificate. */
-  Optional<Seen> read(String address, int port) {
+  Optional<Seen> read(IpAddress address, int port) {
     try (Socket plain = new Socket()) {
-      plain.connect(new InetSocketAddress(address, port), (int) TIMEOUT.toMillis());
+      plain.connect(address.socket(port), (int) TIMEOUT.toMillis());
       plain.setSoTimeout((int) TIMEOUT.toMillis());
       try (SSLSocket socket =
-          (SSLSocket) tls.getSocketFactory().createSocket(plain, address, port, true)) {
+          (SSLSocket) tls.getSocketFactory().createSocket(plain, address.toString(), port, true)) {
         socket.startHandshake();
         return socket.getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
             ? Optional.of(new Seen(addresses(leaf), leaf.getNotAfter().toInstant()))
@@ -64,11 +64,11 @@ final class CertificateReader {
     }
   }
 
-  private static Set<String> addresses(X509Certificate leaf) throws CertificateParsingException {
+  private static Set<IpAddress> addresses(X509Certificate leaf) throws CertificateParsingException {
     return Stream.ofNullable(leaf.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
         .filter(name -> name.getFirst().equals(IP_ADDRESS))
-        .map(name -> String.valueOf(name.get(1)))
+        .flatMap(name -> IpAddress.parse(String.valueOf(name.get(1))).stream())
         .collect(Collectors.toUnmodifiableSet());
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Clock;
 import java.time.Duration;
@@ -113,11 +114,8 @@ public final class EndpointObserver implements AutoCloseable {
   }
 
   /** Asks the agent of a node that is not watched, once. Empty if it gives no report. */
-  public Optional<NodeReport> ask(String address, int statusPort) {
-    return fetcher
-        .text(address, statusPort, "/status")
-        .flatMap(new ReportReader(fetcher)::read)
-        .map(NodeReport.Answer::report);
+  public Optional<NodeReport> ask(IpAddress address, int statusPort) {
+    return fetcher.report(address, statusPort).map(NodeReport.Answer::report);
   }
 
   /** Whether no address has moved or stopped answering recently. */

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 
@@ -17,11 +18,11 @@ import java.util.Map;
  */
 public record EndpointTargets(
     String endpoint,
-    List<String> addresses,
+    List<IpAddress> addresses,
     int answerPort,
     int statusPort,
-    Map<String, String> nodes,
-    Map<String, List<String>> candidates,
+    Map<String, IpAddress> nodes,
+    Map<IpAddress, List<String>> candidates,
     int clientPort) {
   public EndpointTargets {
     addresses = List.copyOf(addresses);

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param clientPorts by virtual IP that answers
  */
 public record EndpointView(
-    Map<String, AddressView> addresses,
+    Map<IpAddress, AddressView> addresses,
     Map<String, NodeSight> nodes,
     List<Transition> transitions,
-    Map<String, PortCheck> clientPorts) {
+    Map<IpAddress, PortCheck> clientPorts) {
   public static final EndpointView NOTHING = new EndpointView(Map.of(), Map.of(), List.of());
 
   public EndpointView {
@@ -33,7 +34,7 @@ public record EndpointView(
 
   /** A view in which the clients' port is not probed. */
   public EndpointView(
-      Map<String, AddressView> addresses,
+      Map<IpAddress, AddressView> addresses,
       Map<String, NodeSight> nodes,
       List<Transition> transitions) {
     this(addresses, nodes, transitions, Map.of());
@@ -66,13 +67,13 @@ public record EndpointView(
   }
 
   /** By virtual IP, the node that answers now; without virtual IPs that do not answer. */
-  public Map<String, String> answers() {
+  public Map<IpAddress, String> answers() {
     return answers(addresses);
   }
 
   /** The same for the given addresses. */
-  public static Map<String, String> answers(Map<String, AddressView> addresses) {
-    Map<String, String> now = new TreeMap<>();
+  public static Map<IpAddress, String> answers(Map<IpAddress, AddressView> addresses) {
+    Map<IpAddress, String> now = new TreeMap<>();
     addresses.forEach(
         (address, seen) -> {
           String holder = seen.holder();

@@ -172,7 +172,7 @@ public final class FailoverHistory {
   private static int indexOf(List<Failover> history, Transition t) {
     for (int i = 0; i < history.size(); i++) {
       Failover f = history.get(i);
-      if (f.address().equals(t.address())
+      if (f.address().equals(t.address().toString())
           && f.to().equals(t.to())
           && near(Instant.parse(f.at()), t.at())) {
         return i;
@@ -199,7 +199,7 @@ public final class FailoverHistory {
         move.stream().map(Transition::from).filter(Objects::nonNull).findFirst().orElse(null);
     Integer outage = independentOutage(move, from, first.to());
     return new Failover(
-        first.address(),
+        first.address().toString(),
         from,
         first.to(),
         first.at().truncatedTo(ChronoUnit.MILLIS).toString(),

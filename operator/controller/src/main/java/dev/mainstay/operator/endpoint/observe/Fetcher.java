@@ -3,7 +3,9 @@ package dev.mainstay.operator.endpoint.observe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
-import java.net.InetSocketAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.protocol.report.NodeReportReader;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -29,6 +31,11 @@ public final class Fetcher {
     this.connections = new ConnectionPool(nanos);
   }
 
+  /** The report of a node's agent; empty if it gives none. */
+  Optional<NodeReport.Answer> report(IpAddress node, int port) {
+    return text(node, port, "/status").flatMap(new NodeReportReader(json)::read);
+  }
+
   /** The object that a page contains as JSON; empty if it cannot be parsed. */
   <T> Optional<T> parsed(String text, Class<T> type) {
     try {
@@ -42,15 +49,12 @@ public final class Fetcher {
    * The page {@code http://host:port/path}; empty if no complete answer with status 200 arrives
    * within a second.
    */
-  Optional<String> text(String host, int port, String path) {
+  Optional<String> text(IpAddress host, int port, String path) {
     String secret = token.get();
     if (secret.indexOf('\n') >= 0 || secret.indexOf('\r') >= 0) {
       throw new IllegalArgumentException("the status token has more than one line");
     }
     return connections.page(
-        new InetSocketAddress(host, port),
-        path,
-        "Authorization: Bearer " + secret + "\r\n",
-        TIMEOUT);
+        host.socket(port), path, "Authorization: Bearer " + secret + "\r\n", TIMEOUT);
   }
 }

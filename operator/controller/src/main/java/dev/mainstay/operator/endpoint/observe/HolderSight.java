@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,11 +25,11 @@ import java.util.TreeSet;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HolderSight(
-    Map<String, String> answers,
-    Map<String, Set<String>> claims,
-    Map<String, Set<String>> kernels,
+    Map<IpAddress, String> answers,
+    Map<IpAddress, Set<String>> claims,
+    Map<IpAddress, Set<String>> kernels,
     Set<String> heard,
-    Map<String, PortCheck> clientPorts) {
+    Map<IpAddress, PortCheck> clientPorts) {
   public static final HolderSight NOTHING = new HolderSight(Map.of(), Map.of(), Map.of(), Set.of());
 
   private static final Duration FRESH = Duration.ofMillis(1500);
@@ -43,21 +44,21 @@ public record HolderSight(
 
   /** A sight that concerns only the holders. */
   public HolderSight(
-      Map<String, String> answers,
-      Map<String, Set<String>> claims,
-      Map<String, Set<String>> kernels,
+      Map<IpAddress, String> answers,
+      Map<IpAddress, Set<String>> claims,
+      Map<IpAddress, Set<String>> kernels,
       Set<String> heard) {
     this(answers, claims, kernels, heard, Map.of());
   }
 
   /** The same with what another source claims. */
-  public HolderSight withClaims(Map<String, Set<String>> others) {
+  public HolderSight withClaims(Map<IpAddress, Set<String>> others) {
     return new HolderSight(answers, others, kernels, heard, clientPorts);
   }
 
   static HolderSight of(EndpointView view, Instant now) {
-    Map<String, Set<String>> claims = new TreeMap<>();
-    Map<String, Set<String>> kernels = new TreeMap<>();
+    Map<IpAddress, Set<String>> claims = new TreeMap<>();
+    Map<IpAddress, Set<String>> kernels = new TreeMap<>();
     Set<String> heard = new TreeSet<>();
     view.nodes()
         .forEach(

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
 import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.time.Clock;
@@ -12,10 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 /** Reads one node's {@code /status} every second. */
 final class NodePoller implements AutoCloseable {
 
-  private final String address;
+  private final IpAddress address;
   private final int port;
   private final Fetcher fetcher;
-  private final ReportReader reader;
   private final Clock clock;
   private final Runnable onChange;
   private final LoopGuard round;
@@ -25,11 +25,10 @@ final class NodePoller implements AutoCloseable {
   private volatile boolean closed;
 
   NodePoller(
-      String node, String address, int port, Fetcher fetcher, Clock clock, Runnable onChange) {
+      String node, IpAddress address, int port, Fetcher fetcher, Clock clock, Runnable onChange) {
     this.address = address;
     this.port = port;
     this.fetcher = fetcher;
-    this.reader = new ReportReader(fetcher);
     this.clock = clock;
     this.onChange = onChange;
     this.round = new LoopGuard("status of node " + node);
@@ -61,8 +60,7 @@ final class NodePoller implements AutoCloseable {
   }
 
   private NodeSight asked(NodeSight before) {
-    Optional<NodeReport.Answer> answer =
-        fetcher.text(address, port, "/status").flatMap(reader::read);
+    Optional<NodeReport.Answer> answer = fetcher.report(address, port);
     if (answer.isEmpty()) {
       return before.failed();
     }

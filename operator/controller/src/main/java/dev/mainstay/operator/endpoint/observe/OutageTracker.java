@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class OutageTracker {
     }
   }
 
-  private final String address;
+  private final IpAddress address;
   private final String observer;
   private @Nullable String holder;
   private @Nullable Attempt firstFailed;
@@ -52,7 +53,7 @@ public final class OutageTracker {
   /** How long the process stood still around the start of the outage. */
   private long blindAtStartNanos;
 
-  public OutageTracker(String address, String observer) {
+  public OutageTracker(IpAddress address, String observer) {
     this.address = address;
     this.observer = observer;
   }

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,9 +44,9 @@ public final class PeerTransitions {
   private final Executor threads;
   private final InetSocketAddress self;
   private final Consumer<String> onChange;
-  private final Map<String, Heard> byPeer = new ConcurrentHashMap<>();
-  private final Map<String, CompletableFuture<Void>> questions = new ConcurrentHashMap<>();
-  private final Set<String> silent = ConcurrentHashMap.newKeySet();
+  private final Map<IpAddress, Heard> byPeer = new ConcurrentHashMap<>();
+  private final Map<IpAddress, CompletableFuture<Void>> questions = new ConcurrentHashMap<>();
+  private final Set<IpAddress> silent = ConcurrentHashMap.newKeySet();
 
   /**
    * Asks nobody before {@link #refresh} is called.
@@ -91,7 +92,7 @@ public final class PeerTransitions {
    * peer no longer answers, the moves that it reported earlier are kept, but its current view is
    * unknown.
    */
-  public void refresh(Collection<String> replicaAddresses) {
+  public void refresh(Collection<IpAddress> replicaAddresses) {
     questions.keySet().retainAll(replicaAddresses);
     askAll(replicaAddresses);
   }
@@ -103,10 +104,10 @@ public final class PeerTransitions {
     askAll(Set.copyOf(questions.keySet()));
   }
 
-  private void askAll(Collection<String> replicaAddresses) {
+  private void askAll(Collection<IpAddress> replicaAddresses) {
     List<CompletableFuture<?>> expected = new ArrayList<>();
-    for (String address : replicaAddresses) {
-      if (!address.equals(self.getHostString())) {
+    for (IpAddress address : replicaAddresses) {
+      if (!address.socket(self.getPort()).equals(self)) {
         question(address).ifPresent(expected::add);
       }
     }
@@ -126,7 +127,7 @@ public final class PeerTransitions {
    * Asks a peer, unless a question is still open. Returns the answer to wait for; empty if the last
    * question failed, because a dead node must not delay every reconcile.
    */
-  private Optional<CompletableFuture<?>> question(String address) {
+  private Optional<CompletableFuture<?>> question(IpAddress address) {
     CompletableFuture<?> open =
         questions.compute(
             address,
@@ -137,7 +138,7 @@ public final class PeerTransitions {
     return silent.contains(address) ? Optional.empty() : Optional.of(open);
   }
 
-  private void ask(String address) {
+  private void ask(IpAddress address) {
     fetcher
         .text(address, self.getPort(), "/observations")
         .flatMap(page -> heard(address, page))
@@ -151,7 +152,7 @@ public final class PeerTransitions {
             () -> silent.add(address));
   }
 
-  private Optional<Heard> heard(String address, String page) {
+  private Optional<Heard> heard(IpAddress address, String page) {
     Heard before = byPeer.get(address);
     Optional<Observations> parsed =
         before != null && before.page().equals(page)

@@ -40,7 +40,7 @@ record SteadyInterfaces(List<Nic> steady, List<Nic> newest, int repeats) {
                 new Nic(
                     nic.name(),
                     nic.mac(),
-                    nic.addresses().stream().filter(a -> !a.endsWith("/32")).toList()))
+                    nic.addresses().stream().filter(a -> !a.isHost()).toList()))
         .filter(nic -> !nic.addresses().isEmpty())
         .toList();
   }

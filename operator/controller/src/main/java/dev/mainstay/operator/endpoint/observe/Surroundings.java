@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -56,10 +57,10 @@ public final class Surroundings {
    * @param freePorts ports on which no program of the nodes should listen yet
    */
   public record Question(
-      Map<String, String> apiServers,
+      Map<String, IpAddress> apiServers,
       int apiPort,
       Set<String> names,
-      Set<String> unused,
+      Set<IpAddress> unused,
       int port,
       Set<Integer> freePorts) {
     public Question {
@@ -81,10 +82,10 @@ public final class Surroundings {
    *     text if it is free
    */
   public record Findings(
-      Map<String, Set<String>> certificates,
+      Map<String, Set<IpAddress>> certificates,
       Map<String, Instant> expiries,
-      Map<String, Set<String>> resolved,
-      Map<String, AddressProbe.Use> uses,
+      Map<String, Set<IpAddress>> resolved,
+      Map<IpAddress, AddressProbe.Use> uses,
       Map<Integer, String> listening) {
     public static final Findings NONE =
         new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
@@ -149,7 +150,7 @@ public final class Surroundings {
   }
 
   private Findings ask(Question question) {
-    Map<String, AddressProbe.Use> uses = new TreeMap<>();
+    Map<IpAddress, AddressProbe.Use> uses = new TreeMap<>();
     question.unused().forEach(a -> uses.put(a, addresses.ask(a, question.port())));
     Map<Integer, String> listening = new TreeMap<>();
     question.freePorts().forEach(port -> listening.put(port, ""));
@@ -160,7 +161,7 @@ public final class Surroundings {
                 addresses
                     .listening(address, question.freePorts())
                     .forEach(port -> listening.put(port, node)));
-    Map<String, Set<String>> served = new TreeMap<>();
+    Map<String, Set<IpAddress>> served = new TreeMap<>();
     Map<String, Instant> expiries = new TreeMap<>();
     question
         .apiServers()
@@ -173,13 +174,13 @@ public final class Surroundings {
                           served.put(node, certificate.addresses());
                           expiries.put(node, certificate.expires());
                         }));
-    Map<String, Set<String>> resolved = new TreeMap<>();
+    Map<String, Set<IpAddress>> resolved = new TreeMap<>();
     for (String name : question.names()) {
       try {
         resolved.put(
             name,
             Arrays.stream(InetAddress.getAllByName(name))
-                .map(InetAddress::getHostAddress)
+                .map(found -> IpAddress.of(found.getAddress()))
                 .collect(Collectors.toUnmodifiableSet()));
       } catch (UnknownHostException e) {
         // the name is left out of the result

@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.kube.LoopGuard;
-import java.net.InetSocketAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +20,7 @@ final class VipProber implements AutoCloseable {
   private volatile boolean closed;
 
   VipProber(
-      String address,
+      IpAddress address,
       int port,
       Supplier<Viewpoint> viewpoint,
       ExecutorService threads,
@@ -32,7 +32,7 @@ final class VipProber implements AutoCloseable {
         new VipWatch(
             new OutageTracker(address, viewpoint.get().self()),
             viewpoint,
-            new AnswerPort(new InetSocketAddress(address, port), threads, nanos),
+            new AnswerPort(address.socket(port), threads, nanos),
             nanos.getAsLong(),
             onTransition,
             onNews);

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
-import java.net.InetSocketAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -24,21 +24,26 @@ final class WatchedEndpoint {
   private final LongSupplier nanos;
   private final Runnable onChange;
   private final Consumer<Transition> onTransition;
-  private final Map<String, VipProber> probers = new HashMap<>();
-  private final Map<String, PortProber> portProbers = new HashMap<>();
-  private final Map<String, NodePoller> pollers = new HashMap<>();
+  private final Map<Target, VipProber> probers = new HashMap<>();
+  private final Map<Target, PortProber> portProbers = new HashMap<>();
+  private final Map<NodeTarget, NodePoller> pollers = new HashMap<>();
   private final Deque<Transition> transitions = new ArrayDeque<>();
 
   /** By virtual IP, the nodes that may hold it, the highest priority first. */
-  private Map<String, List<String>> candidates = Map.of();
+  private Map<IpAddress, List<String>> candidates = Map.of();
 
   /** Nodes that could hold an address now. */
   private Set<String> fit = Set.of();
 
   /** By virtual IP. Each question needs one, so they are kept until something changes. */
-  private volatile Map<String, Viewpoint> viewpoints = Map.of();
+  private volatile Map<IpAddress, Viewpoint> viewpoints = Map.of();
 
   /** See {@link EndpointObserver} for the arguments. */
+  /** {@code clientPort}: 0 for the probe of the answer port itself. */
+  private record Target(IpAddress address, int answerPort, int clientPort) {}
+
+  private record NodeTarget(String node, IpAddress address, int port) {}
+
   WatchedEndpoint(
       String self,
       ExecutorService threads,
@@ -59,45 +64,43 @@ final class WatchedEndpoint {
   synchronized void aim(EndpointTargets t) {
     candidates = t.candidates();
     judge();
-    Map<String, String> wantedProbers = new HashMap<>();
-    t.addresses().forEach(a -> wantedProbers.put(a + " " + t.answerPort(), a));
-    Map<String, String> wantedPollers = new HashMap<>();
-    t.nodes().forEach((n, a) -> wantedPollers.put(n + " " + a + " " + t.statusPort(), n));
-    drop(probers, wantedProbers.keySet());
-    drop(pollers, wantedPollers.keySet());
-    wantedProbers.forEach(
-        (key, address) ->
+    List<Target> addresses =
+        t.addresses().stream().map(address -> new Target(address, t.answerPort(), 0)).toList();
+    drop(probers, addresses);
+    addresses.forEach(
+        target ->
             probers.computeIfAbsent(
-                key,
-                k ->
+                target,
+                key ->
                     new VipProber(
-                        address,
-                        t.answerPort(),
-                        () -> viewpoint(address),
+                        key.address(),
+                        key.answerPort(),
+                        () -> viewpoint(key.address()),
                         threads,
                         clock,
                         nanos,
                         this::add,
                         onChange)));
-    wantedPollers.forEach(
-        (key, node) ->
+    List<NodeTarget> nodes =
+        t.nodes().entrySet().stream()
+            .map(n -> new NodeTarget(n.getKey(), n.getValue(), t.statusPort()))
+            .toList();
+    drop(pollers, nodes);
+    nodes.forEach(
+        target ->
             pollers.computeIfAbsent(
-                key,
-                k ->
+                target,
+                key ->
                     new NodePoller(
-                        node,
-                        t.nodes().getOrDefault(node, ""),
-                        t.statusPort(),
-                        fetcher,
-                        clock,
-                        this::nodeChanged)));
+                        key.node(), key.address(), key.port(), fetcher, clock, this::nodeChanged)));
     aimAtClientPort(t.clientPort());
   }
 
   private void aimAtClientPort(int port) {
-    Map<String, VipProber> wanted = new HashMap<>();
+    Map<Target, VipProber> wanted = new HashMap<>();
     if (port > 0) {
-      probers.forEach((key, prober) -> wanted.put(key + " " + port, prober));
+      probers.forEach(
+          (key, prober) -> wanted.put(new Target(key.address(), key.answerPort(), port), prober));
     }
     drop(portProbers, wanted.keySet());
     wanted.forEach(
@@ -106,16 +109,12 @@ final class WatchedEndpoint {
                 key,
                 k ->
                     new PortProber(
-                        new InetSocketAddress(address(key), port),
+                        key.address().socket(port),
                         prober::holder,
                         threads,
                         clock,
                         nanos,
                         onChange)));
-  }
-
-  private static String address(String key) {
-    return key.substring(0, key.indexOf(' '));
   }
 
   private void nodeChanged() {
@@ -132,14 +131,14 @@ final class WatchedEndpoint {
   }
 
   private void judge() {
-    Map<String, Viewpoint> all = new HashMap<>();
+    Map<IpAddress, Viewpoint> all = new HashMap<>();
     candidates.forEach(
         (address, nodes) ->
             all.put(address, new Viewpoint(self, nodes.stream().filter(fit::contains).toList())));
     viewpoints = all;
   }
 
-  private Viewpoint viewpoint(String address) {
+  private Viewpoint viewpoint(IpAddress address) {
     return viewpoints.getOrDefault(address, new Viewpoint(self, List.of()));
   }
 
@@ -155,10 +154,10 @@ final class WatchedEndpoint {
   }
 
   synchronized EndpointView view() {
-    Map<String, EndpointView.AddressView> addresses = new HashMap<>();
-    probers.forEach((key, p) -> addresses.put(address(key), p.view()));
-    Map<String, PortCheck> ports = new HashMap<>();
-    portProbers.forEach((key, p) -> p.check(self).ifPresent(c -> ports.put(address(key), c)));
+    Map<IpAddress, EndpointView.AddressView> addresses = new HashMap<>();
+    probers.forEach((key, p) -> addresses.put(key.address(), p.view()));
+    Map<IpAddress, PortCheck> ports = new HashMap<>();
+    portProbers.forEach((key, p) -> p.check(self).ifPresent(c -> ports.put(key.address(), c)));
     Map<String, NodeSight> nodes = new HashMap<>();
     pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
     synchronized (transitions) {
@@ -172,10 +171,9 @@ final class WatchedEndpoint {
     drop(pollers, List.of());
   }
 
-  private static <T extends AutoCloseable> void drop(
-      Map<String, T> probes, Collection<String> wanted) {
-    for (Iterator<Map.Entry<String, T>> it = probes.entrySet().iterator(); it.hasNext(); ) {
-      Map.Entry<String, T> entry = it.next();
+  private static <K, T extends AutoCloseable> void drop(Map<K, T> probes, Collection<K> wanted) {
+    for (Iterator<Map.Entry<K, T>> it = probes.entrySet().iterator(); it.hasNext(); ) {
+      Map.Entry<K, T> entry = it.next();
       if (!wanted.contains(entry.getKey())) {
         try {
           entry.getValue().close();

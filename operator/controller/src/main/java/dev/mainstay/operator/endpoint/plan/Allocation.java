@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot number of the {@link PortSlot}
  * @param instances by virtual IP
  */
-public record Allocation(int slot, Map<String, Instance> instances) {
+public record Allocation(int slot, Map<IpAddress, Instance> instances) {
   /**
    * These priorities are far apart, so that two backups do not take over at the same time and both
    * announce the address. With advertisements every 50 ms, a difference of 10 would delay the
@@ -59,7 +60,7 @@ public record Allocation(int slot, Map<String, Instance> instances) {
    * @param iface interface that has the address
    * @param source address of the node on that interface; null if an older version stored the seat
    */
-  public record Seat(int priority, String iface, @Nullable String source) {
+  public record Seat(int priority, String iface, @Nullable IpAddress source) {
     private Seat withPriority(int other) {
       return new Seat(other, iface, source);
     }
@@ -71,7 +72,7 @@ public record Allocation(int slot, Map<String, Instance> instances) {
    * @param preferred by virtual IP, the node that should have the highest priority
    * @param firstRouterId the search for a free router id starts here, 1 to 255
    */
-  public record Wishes(Map<String, String> preferred, int firstRouterId) {
+  public record Wishes(Map<IpAddress, String> preferred, int firstRouterId) {
     public Wishes {
       preferred = Map.copyOf(preferred);
     }
@@ -89,13 +90,13 @@ public record Allocation(int slot, Map<String, Instance> instances) {
    * @param foreignRouterIds router ids of other resources
    */
   public Allocation extend(
-      Map<String, Map<String, Placement>> wanted,
+      Map<IpAddress, Map<String, Placement>> wanted,
       Collection<String> leaving,
       Collection<Integer> foreignRouterIds,
       Wishes wishes) {
     Set<Integer> usedIds = new TreeSet<>(foreignRouterIds);
     usedIds.addAll(routerIds());
-    Map<String, Instance> next = new TreeMap<>();
+    Map<IpAddress, Instance> next = new TreeMap<>();
     wanted.forEach(
         (address, places) -> {
           Instance old = instances.get(address);

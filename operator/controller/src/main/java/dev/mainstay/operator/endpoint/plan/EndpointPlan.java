@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,10 +52,10 @@ public record EndpointPlan(
   }
 
   /** One API server. */
-  public record Backend(String name, String address, int port) {}
+  public record Backend(String name, IpAddress address, int port) {}
 
   /** {@code candidates}: nodes that may hold the address, highest priority first, ready or not. */
-  public record Instance(String address, int routerId, List<Candidate> candidates) {
+  public record Instance(IpAddress address, int routerId, List<Candidate> candidates) {
     public Instance {
       candidates = List.copyOf(candidates);
     }
@@ -68,7 +69,7 @@ public record EndpointPlan(
    * @param preempts whether it takes the address from a node with a lower priority
    */
   public record Candidate(
-      String node, String iface, String source, int priority, boolean preempts) {}
+      String node, String iface, IpAddress source, int priority, boolean preempts) {}
 
   /** Names of the nodes that run VRRP in this plan. */
   public Set<String> candidates() {

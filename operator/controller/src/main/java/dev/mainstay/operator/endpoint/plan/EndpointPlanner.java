@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,9 +45,9 @@ public final class EndpointPlanner {
             .filter(n -> n.address() != null)
             .sorted(Comparator.comparing(NodeFacts::name))
             .toList();
-    Map<String, Map<String, Placement>> wanted = new LinkedHashMap<>();
-    Map<String, String> preferred = new HashMap<>();
-    for (var vip : spec.virtualIPs()) {
+    Map<IpAddress, Map<String, Placement>> wanted = new LinkedHashMap<>();
+    Map<IpAddress, String> preferred = new HashMap<>();
+    for (var vip : VirtualAddress.of(spec)) {
       Map<String, Placement> places = new TreeMap<>();
       for (NodeFacts node : placed) {
         Placement.of(spec, node, vip).ifPresent(place -> places.put(node.name(), place));
@@ -72,7 +73,7 @@ public final class EndpointPlanner {
     Map<String, NodeFacts> selected =
         nodes.stream().collect(Collectors.toMap(NodeFacts::name, n -> n));
     List<Instance> result = new ArrayList<>();
-    for (var vip : spec.virtualIPs()) {
+    for (var vip : VirtualAddress.of(spec)) {
       Allocation.Instance instance = allocation.instances().get(vip.address());
       if (instance == null) {
         continue;
@@ -98,7 +99,7 @@ public final class EndpointPlanner {
     return result;
   }
 
-  private static String address(NodeFacts node) {
+  private static IpAddress address(NodeFacts node) {
     return Optional.ofNullable(node.address()).orElseThrow();
   }
 }

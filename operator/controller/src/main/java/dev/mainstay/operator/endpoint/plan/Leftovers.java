@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.TreeSet;
  * @param namespace of the data planes
  * @param addresses virtual IPs, by the name of the deleted resource
  */
-public record Leftovers(String namespace, Map<String, Set<String>> addresses) {
+public record Leftovers(String namespace, Map<String, Set<IpAddress>> addresses) {
   public Leftovers {
     addresses = Map.copyOf(addresses);
   }
@@ -24,7 +25,7 @@ public record Leftovers(String namespace, Map<String, Set<String>> addresses) {
   }
 
   /** The deleted resource whose data plane still serves this address. */
-  public Optional<String> owner(String address) {
+  public Optional<String> owner(IpAddress address) {
     return names().stream()
         .filter(name -> addresses.getOrDefault(name, Set.of()).contains(address))
         .findFirst();

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param agent the last report of its agent; empty if it has never reported
  */
 public record NodeFacts(
-    String name, @Nullable String address, boolean cordoned, Optional<AgentFacts> agent) {
+    String name, @Nullable IpAddress address, boolean cordoned, Optional<AgentFacts> agent) {
   /**
    * Network interfaces and listening TCP ports below 30000, as the node's own kernel gives them.
    */
@@ -28,7 +30,7 @@ public record NodeFacts(
   }
 
   /** {@code addresses}: CIDR notation, such as 192.0.2.11/24; virtual IPs are among them as /32. */
-  public record Nic(String name, List<String> addresses) {
+  public record Nic(String name, List<IpPrefix> addresses) {
     /** Names that can be written into a configuration. The kernel also allows other names. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,14}");
 
@@ -42,18 +44,18 @@ public record NodeFacts(
     }
 
     /** Whether this is one of its addresses, with any prefix length. */
-    boolean has(@Nullable String address) {
-      return addresses.stream().anyMatch(cidr -> Ipv4.host(cidr).equals(address));
+    boolean has(@Nullable IpAddress address) {
+      return addresses.stream().anyMatch(cidr -> cidr.address().equals(address));
     }
 
     /**
      * Prefix length of the interface's smallest subnet that contains the address; empty if there is
      * none.
      */
-    OptionalInt prefixOf(String address) {
+    OptionalInt prefixOf(IpAddress address) {
       return addresses.stream()
-          .filter(cidr -> !cidr.endsWith("/32") && Ipv4.contains(cidr, address))
-          .mapToInt(cidr -> Integer.parseInt(cidr.substring(cidr.indexOf('/') + 1)))
+          .filter(cidr -> !cidr.isHost() && cidr.contains(address))
+          .mapToInt(IpPrefix::length)
           .max();
     }
   }

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -104,7 +105,7 @@ public record Numbers(
    * @param addresses its virtual IPs; each needs a router id
    * @param tried as for {@link #allocation}; empty before the ports have been tried
    */
-  public Verdict mayBeGiven(Collection<String> addresses, Map<Integer, String> tried) {
+  public Verdict mayBeGiven(Collection<IpAddress> addresses, Map<Integer, String> tried) {
     Allocation has = allocation(tried);
     if (has.slot() >= 0 && has.instances().keySet().containsAll(addresses)) {
       return new Allow();

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.Nic;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -19,18 +20,18 @@ import java.util.stream.Stream;
  * @param iface name of the interface
  * @param source IPv4 address of the node on that interface
  */
-public record Placement(String iface, String source) {
+public record Placement(String iface, IpAddress source) {
   /** The interface of addresses that are announced by BGP. */
   public static final String LOOPBACK = "lo";
 
   /** Finds the place on one node; empty if there is none, or if its agent never reported. */
   public static Optional<Placement> of(
-      ControlPlaneEndpointSpec spec, NodeFacts node, VirtualIP vip) {
+      ControlPlaneEndpointSpec spec, NodeFacts node, VirtualAddress vip) {
     return spec.routed()
         ? Optional.ofNullable(node.address())
             .filter(address -> node.agent().isPresent())
             .map(address -> new Placement(LOOPBACK, address))
-        : of(node, vip, spec.addresses());
+        : of(node, vip, VirtualAddress.addresses(spec));
   }
 
   /**
@@ -40,7 +41,8 @@ public record Placement(String iface, String source) {
    * @param virtualIps all virtual IPs of the resource; none of them is the node's own address, even
    *     if somebody added it by hand
    */
-  static Optional<Placement> of(NodeFacts node, VirtualIP vip, Collection<String> virtualIps) {
+  static Optional<Placement> of(
+      NodeFacts node, VirtualAddress vip, Collection<IpAddress> virtualIps) {
     return interfaceFor(node, vip)
         .flatMap(
             nic ->
@@ -53,7 +55,7 @@ public record Placement(String iface, String source) {
    * address; if there are several, the one with the longest prefix, because the kernel routes
    * packets there.
    */
-  public static Optional<Nic> interfaceFor(NodeFacts node, VirtualIP vip) {
+  public static Optional<Nic> interfaceFor(NodeFacts node, VirtualAddress vip) {
     Stream<Nic> usable = interfaces(node).filter(Nic::usable);
     return vip.iface() != null
         ? usable.filter(nic -> nic.name().equals(vip.iface())).findFirst()
@@ -61,11 +63,11 @@ public record Placement(String iface, String source) {
   }
 
   /** The interface in the address's subnet whose name cannot be written into a configuration. */
-  public static Optional<Nic> unusableFor(NodeFacts node, String address) {
+  public static Optional<Nic> unusableFor(NodeFacts node, IpAddress address) {
     return nearest(node, interfaces(node).filter(nic -> !nic.usable()), address);
   }
 
-  private static Optional<Nic> nearest(NodeFacts node, Stream<Nic> nics, String address) {
+  private static Optional<Nic> nearest(NodeFacts node, Stream<Nic> nics, IpAddress address) {
     return nics.filter(nic -> nic.prefixOf(address).isPresent())
         .min(
             Comparator.<Nic>comparingInt(nic -> -nic.prefixOf(address).orElse(0))
@@ -76,19 +78,19 @@ public record Placement(String iface, String source) {
    * The InternalIP if the interface has it, because the other nodes can reach it. Otherwise an
    * address in the virtual IP's subnet.
    */
-  private static Optional<String> source(
-      NodeFacts node, Nic nic, String address, Collection<String> virtualIps) {
-    String internal = node.address();
+  private static Optional<IpAddress> source(
+      NodeFacts node, Nic nic, IpAddress address, Collection<IpAddress> virtualIps) {
+    IpAddress internal = node.address();
     if (internal != null && nic.has(internal)) {
       return Optional.of(internal);
     }
     // Among equal addresses min() returns the first one. The kernel lists the primary address
     // first.
     return nic.addresses().stream()
-        .filter(cidr -> !cidr.endsWith("/32") && Ipv4.parse(Ipv4.host(cidr)).isPresent())
-        .filter(cidr -> !virtualIps.contains(Ipv4.host(cidr)))
-        .min(Comparator.comparing(cidr -> !Ipv4.contains(cidr, address)))
-        .map(Ipv4::host);
+        .filter(cidr -> !cidr.isHost() && cidr.address().family() == address.family())
+        .filter(cidr -> !virtualIps.contains(cidr.address()))
+        .min(Comparator.comparing(cidr -> !cidr.contains(address)))
+        .map(IpPrefix::address);
   }
 
   private static Stream<Nic> interfaces(NodeFacts node) {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
@@ -23,7 +24,7 @@ final class Announcement {
     if (seen.reports().isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
-    List<String> silent =
+    List<IpAddress> silent =
         seen.announcing().entrySet().stream()
             .filter(address -> address.getValue().isEmpty())
             .map(Map.Entry::getKey)
@@ -37,7 +38,7 @@ final class Announcement {
             Truth.FALSE,
             EndpointReason.NO_HOLDER,
             "No node announces virtual IP %s%s"
-                .formatted(String.join(", ", silent), because(reasons(seen))));
+                .formatted(IpAddress.join(", ", silent), because(reasons(seen))));
   }
 
   /** The condition HolderUnique. With BGP, every node that works should announce all addresses. */
@@ -62,7 +63,7 @@ final class Announcement {
 
   /** Why nodes do not announce an address; one reason for each of them. */
   private static List<String> reasons(Snapshot seen) {
-    Set<String> addresses = Set.copyOf(seen.addresses());
+    Set<IpAddress> addresses = Set.copyOf(seen.addresses());
     List<String> reasons = new ArrayList<>();
     new TreeMap<>(seen.reports())
         .forEach(

@@ -186,7 +186,6 @@ final class BackendHealth {
   }
 
   private static String hostPort(Backend backend) {
-    return (backend.address().contains(":") ? "[%s]:%d" : "%s:%d")
-        .formatted(backend.address(), backend.port());
+    return backend.address().withPort(backend.port());
   }
 }

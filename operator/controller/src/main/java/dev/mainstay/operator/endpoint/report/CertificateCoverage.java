@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
@@ -22,16 +23,16 @@ final class CertificateCoverage {
    * @param served by node whose API server answered a handshake, the addresses in its certificate
    */
   static Line of(
-      Collection<String> virtualIPs,
+      Collection<IpAddress> virtualIPs,
       Set<String> nodes,
-      Map<String, Set<String>> served,
+      Map<String, Set<IpAddress>> served,
       Layout layout) {
     Set<String> silent = new TreeSet<>(nodes);
     silent.removeAll(served.keySet());
     if (served.isEmpty()) {
       return Line.unknown("No API server has shown its certificate yet.");
     }
-    Map<String, Set<String>> lacking = new TreeMap<>();
+    Map<IpAddress, Set<String>> lacking = new TreeMap<>();
     served.forEach(
         (node, certificate) ->
             virtualIPs.stream()
@@ -56,7 +57,8 @@ final class CertificateCoverage {
         EndpointReason.ADDRESS_NOT_IN_CERTIFICATE,
         "The API server's certificate lacks virtual IP %s: clients that use it are refused by their own check. %s"
             .formatted(
-                String.join("; ", missing), remedy(String.join(", ", lacking.keySet()), layout)));
+                String.join("; ", missing),
+                remedy(IpAddress.join(", ", lacking.keySet()), layout)));
   }
 
   private static String remedy(String addresses, Layout layout) {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.PortCheck.Result;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -26,13 +27,13 @@ final class ClientPorts {
    */
   static Line of(
       String answering,
-      Collection<String> addresses,
-      Map<String, Map<String, PortCheck>> checks,
+      Collection<IpAddress> addresses,
+      Map<IpAddress, Map<String, PortCheck>> checks,
       boolean was) {
     List<String> open = new ArrayList<>();
     List<String> closed = new ArrayList<>();
-    List<String> untried = new ArrayList<>();
-    for (String address : addresses) {
+    List<IpAddress> untried = new ArrayList<>();
+    for (IpAddress address : addresses) {
       Map<String, PortCheck> witnesses = witnesses(checks.getOrDefault(address, Map.of()));
       if (witnesses.values().stream().anyMatch(check -> check.result() == Result.OPEN)) {
         open.add(open(address, witnesses));
@@ -52,7 +53,7 @@ final class ClientPorts {
     }
     String waiting =
         "The probe of the clients' port of %s has no result yet."
-            .formatted(String.join(", ", untried));
+            .formatted(IpAddress.join(", ", untried));
     return was ? new Line(Truth.TRUE, EndpointReason.ANSWERING, waiting) : Line.unknown(waiting);
   }
 
@@ -70,20 +71,19 @@ final class ClientPorts {
     return remote.isEmpty() ? new TreeMap<>(all) : remote;
   }
 
-  private static String open(String address, Map<String, PortCheck> witnesses) {
+  private static String open(IpAddress address, Map<String, PortCheck> witnesses) {
     PortCheck any = witnesses.values().iterator().next();
     List<String> failing = failing(witnesses);
-    return "An API server answers on %s:%d %s%s."
+    return "An API server answers on %s %s%s."
         .formatted(
-            address,
-            any.port(),
+            address.withPort(any.port()),
             any.local()
                 ? "from a node that has the address; no other has tried"
                 : "from another control-plane node",
             failing.isEmpty() ? "" : ", but not from " + String.join(", ", failing));
   }
 
-  private static String closed(String address, Map<String, PortCheck> witnesses) {
+  private static String closed(IpAddress address, Map<String, PortCheck> witnesses) {
     PortCheck first =
         witnesses.values().stream().filter(c -> c.result().failed()).findFirst().orElseThrow();
     String cause =

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -30,11 +31,11 @@ public final class ClusterUse {
    * @param resolved addresses by DNS name
    */
   static Line of(
-      List<String> addresses,
+      List<IpAddress> addresses,
       int port,
       int apiPort,
       List<NamedServer> named,
-      Map<String, Set<String>> resolved) {
+      Map<String, Set<IpAddress>> resolved) {
     if (named.isEmpty()) {
       return Line.unknown(
           "No ConfigMap of kubeadm was found, so nothing was checked. Let the other nodes use a"
@@ -64,8 +65,10 @@ public final class ClusterUse {
    * Virtual IPs that the cluster names as its own endpoint. It would lose its API without them, so
    * a DNS name that is not resolved yet counts as the name of all.
    */
-  public static Set<String> named(
-      Collection<String> virtualIps, List<NamedServer> named, Map<String, Set<String>> resolved) {
+  public static Set<IpAddress> named(
+      Collection<IpAddress> virtualIps,
+      List<NamedServer> named,
+      Map<String, Set<IpAddress>> resolved) {
     return isResolved(named, resolved)
         ? kubeadm(named).stream()
             .flatMap(n -> addresses(n.server(), resolved).stream())
@@ -75,7 +78,7 @@ public final class ClusterUse {
   }
 
   /** Whether the address of the cluster's own endpoint is known. */
-  public static boolean isResolved(List<NamedServer> named, Map<String, Set<String>> resolved) {
+  public static boolean isResolved(List<NamedServer> named, Map<String, Set<IpAddress>> resolved) {
     return resolved.keySet().containsAll(names(kubeadm(named)));
   }
 
@@ -89,8 +92,8 @@ public final class ClusterUse {
   }
 
   private static boolean uses(
-      String server, Collection<String> virtualIps, Map<String, Set<String>> resolved) {
-    Set<String> targets = addresses(server, resolved);
+      String server, Collection<IpAddress> virtualIps, Map<String, Set<IpAddress>> resolved) {
+    Set<IpAddress> targets = addresses(server, resolved);
     return !targets.isEmpty() && virtualIps.containsAll(targets);
   }
 
@@ -110,10 +113,10 @@ public final class ClusterUse {
   }
 
   /** The IP addresses of a server that is given as a URL, or as host and port. */
-  public static Set<String> addresses(String server, Map<String, Set<String>> resolved) {
+  public static Set<IpAddress> addresses(String server, Map<String, Set<IpAddress>> resolved) {
     return parsed(server)
         .map(URI::getHost)
-        .map(host -> resolved.getOrDefault(host, Set.of(host)))
+        .map(host -> ColdStart.addresses(host, resolved))
         .orElse(Set.of());
   }
 

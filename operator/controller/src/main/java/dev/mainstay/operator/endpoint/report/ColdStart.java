@@ -2,6 +2,8 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.dataplane.AddressLifetime;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
@@ -21,7 +23,8 @@ import java.util.TreeMap;
  * API server only through the virtual IP cannot start the pods that provide the virtual IP. Pure.
  */
 public final class ColdStart {
-  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Set<IpAddress> LOOPBACK =
+      Set.of(IpAddress.of("127.0.0.1"), IpAddress.of("::1"));
 
   private ColdStart() {}
 
@@ -33,8 +36,10 @@ public final class ColdStart {
           EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
           "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
     }
-    List<String> virtualIps = new ArrayList<>(seen.addresses());
-    seen.cluster().older().forEach(other -> virtualIps.addAll(other.spec().addresses()));
+    List<IpAddress> virtualIps = new ArrayList<>(seen.addresses());
+    seen.cluster()
+        .older()
+        .forEach(other -> virtualIps.addAll(VirtualAddress.addresses(other.spec())));
     return of(
         virtualIps,
         seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),
@@ -52,11 +57,11 @@ public final class ColdStart {
    * @param resolved addresses by DNS name
    */
   static Line of(
-      Collection<String> virtualIPs,
+      Collection<IpAddress> virtualIPs,
       int balancerPort,
-      Map<String, String> nodes,
+      Map<String, Optional<IpAddress>> nodes,
       Map<String, String> servers,
-      Map<String, Set<String>> resolved) {
+      Map<String, Set<IpAddress>> resolved) {
     List<String> waiting = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     List<String> elsewhere = new ArrayList<>();
@@ -64,18 +69,18 @@ public final class ColdStart {
         .forEach(
             (node, address) -> {
               Optional<String> host = host(servers.getOrDefault(node, ""));
-              Set<String> targets =
-                  host.map(h -> isLiteral(h) ? Set.of(h) : resolved.getOrDefault(h, Set.of()))
-                      .orElse(Set.of());
+              Set<IpAddress> targets = host.map(h -> addresses(h, resolved)).orElse(Set.of());
               String named = node + " (" + servers.getOrDefault(node, "") + ")";
               if (targets.isEmpty()) {
                 unknown.add(host.isPresent() ? named : node);
               } else if (targets.stream().anyMatch(virtualIPs::contains)
                   || (port(servers.getOrDefault(node, "")) == balancerPort
                       && targets.stream()
-                          .anyMatch(t -> LOOPBACK.contains(t) || nodes.containsValue(t)))) {
+                          .anyMatch(
+                              t -> LOOPBACK.contains(t) || nodes.containsValue(Optional.of(t))))) {
                 waiting.add(named);
-              } else if (!targets.contains(address) && !LOOPBACK.containsAll(targets)) {
+              } else if (address.filter(targets::contains).isEmpty()
+                  && !LOOPBACK.containsAll(targets)) {
                 elsewhere.add(named);
               }
             });
@@ -127,7 +132,7 @@ public final class ColdStart {
   public static Set<String> names(Collection<String> servers) {
     return servers.stream()
         .flatMap(s -> host(s).stream())
-        .filter(h -> !isLiteral(h))
+        .filter(h -> literal(h).isEmpty())
         .collect(java.util.stream.Collectors.toUnmodifiableSet());
   }
 
@@ -147,7 +152,13 @@ public final class ColdStart {
     }
   }
 
-  private static boolean isLiteral(String host) {
-    return LOOPBACK.contains(host) || host.startsWith("[") || host.matches("[0-9.]+");
+  /** Where the host of a URL leads; empty for a name that is not resolved. */
+  static Set<IpAddress> addresses(String host, Map<String, Set<IpAddress>> resolved) {
+    return literal(host).map(Set::of).orElse(resolved.getOrDefault(host, Set.of()));
+  }
+
+  private static Optional<IpAddress> literal(String host) {
+    return IpAddress.parse(
+        host.equals("localhost") ? "127.0.0.1" : host.replaceAll("[\\[\\]]", ""));
   }
 }

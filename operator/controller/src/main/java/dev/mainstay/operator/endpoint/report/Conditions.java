@@ -19,6 +19,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
@@ -115,12 +116,12 @@ final class Conditions {
   }
 
   private static Line available(Snapshot seen, EndpointPlan plan, Doubts doubts) {
-    Map<String, AddressView> answers = seen.holders().answers();
+    Map<IpAddress, AddressView> answers = seen.holders().answers();
     if (plan.instances().isEmpty() || answers.isEmpty()) {
       return Line.unknown("No virtual IP has been probed yet.");
     }
     boolean was = was(seen, AVAILABLE);
-    List<String> silent =
+    List<IpAddress> silent =
         answers.entrySet().stream()
             .filter(a -> !a.getValue().answering())
             .filter(a -> !was || lasts(plan, since(a.getValue().downSince(), seen.now())))
@@ -130,15 +131,15 @@ final class Conditions {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_ANSWER,
-          "Virtual IP %s does not answer.".formatted(String.join(", ", silent)));
+          "Virtual IP %s does not answer.".formatted(IpAddress.join(", ", silent)));
     }
-    Map<String, Set<String>> oneSided = seen.holders().oneSided();
+    Map<IpAddress, Set<String>> oneSided = seen.holders().oneSided();
     return oneSided.isEmpty() || (was && !lasts(plan, doubts.oneSided()))
         ? new Line(Truth.TRUE, EndpointReason.ANSWERING, "Every virtual IP answers.")
         : new Line(Truth.FALSE, EndpointReason.NO_ANSWER, text(oneSided));
   }
 
-  private static String text(Map<String, Set<String>> oneSided) {
+  private static String text(Map<IpAddress, Set<String>> oneSided) {
     return oneSided.entrySet().stream()
         .map(
             e ->

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -132,22 +133,22 @@ public final class EndpointMetrics {
     certificates.register(expire, true);
   }
 
-  private Counter moves(String endpoint, String address) {
+  private Counter moves(String endpoint, IpAddress address) {
     return Counter.builder("mainstay.endpoint.moves")
         .description("Moves of the virtual IP to another node since this replica started.")
         .tags(tags(endpoint, address))
         .register(registry);
   }
 
-  private Counter interruptions(String endpoint, String address) {
+  private Counter interruptions(String endpoint, IpAddress address) {
     return Counter.builder("mainstay.endpoint.interruptions")
         .description("Outages since this replica started after which the same node answered again.")
         .tags(tags(endpoint, address))
         .register(registry);
   }
 
-  private static Tags tags(String endpoint, String address) {
-    return Tags.of("endpoint", endpoint, "address", address);
+  private static Tags tags(String endpoint, IpAddress address) {
+    return Tags.of("endpoint", endpoint, "address", address.toString());
   }
 
   /** An old 1 would keep the alert for a dead address from firing. */
@@ -158,7 +159,7 @@ public final class EndpointMetrics {
     return seen.answering() ? 1 : 0;
   }
 
-  private static Optional<Double> lastOutageSeconds(EndpointView view, String address) {
+  private static Optional<Double> lastOutageSeconds(EndpointView view, IpAddress address) {
     return view.transitions().reversed().stream()
         .filter(t -> t.address().equals(address))
         .findFirst()
@@ -171,7 +172,7 @@ public final class EndpointMetrics {
   }
 
   /** Number of nodes that report that they have the address. */
-  static double holders(EndpointView view, String address) {
+  static double holders(EndpointView view, IpAddress address) {
     List<NodeReport> reports = reports(view);
     List<NodeReport.Vrrp> known =
         reports.stream()

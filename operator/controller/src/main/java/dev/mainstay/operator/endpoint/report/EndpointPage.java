@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Address;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.status.TextTable;
@@ -126,9 +127,9 @@ public final class EndpointPage {
   }
 
   private static String role(NodeReport report) {
-    List<String> held = report.held();
+    List<IpAddress> held = report.held();
     if (!held.isEmpty()) {
-      return "has " + String.join(" ", held);
+      return "has " + IpAddress.join(" ", held);
     }
     return report.mayHold()
         ? "can take over"

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import java.time.DateTimeException;
@@ -43,7 +44,7 @@ public record EndpointReport(
    * @param onNodes nodes that report now that their kernel has the address
    */
   public record Address(
-      String address,
+      IpAddress address,
       boolean answering,
       @Nullable String holder,
       @Nullable Instant since,
@@ -63,7 +64,7 @@ public record EndpointReport(
   /** Pure. {@code history}: the moves in the resource, when it was last read. */
   public static EndpointReport of(
       String endpoint, EndpointView view, List<Failover> history, Instant now) {
-    Map<String, Set<String>> kernels = view.holders(now).kernels();
+    Map<IpAddress, Set<String>> kernels = view.holders(now).kernels();
     List<Address> addresses =
         new TreeMap<>(view.addresses())
             .entrySet().stream()
@@ -79,7 +80,7 @@ public record EndpointReport(
     Set<String> routed =
         addresses.stream()
             .filter(Address::routed)
-            .map(Address::address)
+            .map(address -> address.address().toString())
             .collect(Collectors.toSet());
     return new EndpointReport(
         endpoint,
@@ -97,7 +98,7 @@ public record EndpointReport(
   }
 
   private static Address address(
-      String address,
+      IpAddress address,
       AddressView seen,
       Map<String, NodeSight> nodes,
       Set<String> onNodes,
@@ -121,7 +122,7 @@ public record EndpointReport(
         onNodes);
   }
 
-  private static Optional<Instant> heldSince(NodeReport report, String address) {
+  private static Optional<Instant> heldSince(NodeReport report, IpAddress address) {
     return report.vrrp().stream()
         .filter(v -> v.address().equals(address) && v.state().equals("MASTER"))
         .map(Vrrp::since)

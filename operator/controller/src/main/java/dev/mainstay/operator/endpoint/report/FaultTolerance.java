@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.EndpointReason;
@@ -75,7 +76,7 @@ public final class FaultTolerance implements AddressSurvival {
             .map(sight -> sight.fresh(now))
             .toList();
     List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();
-    Set<String> addresses =
+    Set<IpAddress> addresses =
         served(
             view.addresses().keySet(),
             view.nodes().values().stream().flatMap(sight -> sight.fresh(now).stream()).toList());
@@ -125,7 +126,7 @@ public final class FaultTolerance implements AddressSurvival {
   }
 
   private static Line of(Snapshot seen, Map<String, NodeReport> reports) {
-    Set<String> addresses = served(seen.addresses(), reports.values());
+    Set<IpAddress> addresses = served(seen.addresses(), reports.values());
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
@@ -193,8 +194,9 @@ public final class FaultTolerance implements AddressSurvival {
    * The addresses that a node runs. One that was refused cannot be lost, so it must not keep people
    * from taking a node down. If no node runs any, all of them count.
    */
-  private static Set<String> served(Collection<String> addresses, Collection<NodeReport> reports) {
-    Set<String> served =
+  private static Set<IpAddress> served(
+      Collection<IpAddress> addresses, Collection<NodeReport> reports) {
+    Set<IpAddress> served =
         reports.stream()
             .flatMap(report -> report.vrrp().stream())
             .map(NodeReport.Vrrp::address)
@@ -208,12 +210,12 @@ public final class FaultTolerance implements AddressSurvival {
    * a node that runs it and reaches an API server. That node must count two API servers, because
    * one of them may be on the lost node.
    */
-  private static boolean survive(Set<String> addresses, Collection<NodeReport> left) {
+  private static boolean survive(Set<IpAddress> addresses, Collection<NodeReport> left) {
     return canBeHeld(addresses, left.stream().filter(r -> r.backendsUp() >= 2).toList());
   }
 
   /** A node can hold only the addresses that its own keepalived runs. */
-  private static boolean canBeHeld(Set<String> addresses, Collection<NodeReport> reports) {
+  private static boolean canBeHeld(Set<IpAddress> addresses, Collection<NodeReport> reports) {
     List<NodeReport> able = reports.stream().filter(NodeReport::mayHold).toList();
     return addresses.stream()
         .allMatch(

@@ -116,7 +116,7 @@ public record Move(
                     Duration.between(seen.at(), incident.getLast().end()).toSeconds());
     return new Move(
         seen.at(),
-        seen.address(),
+        seen.address().toString(),
         nodes(seen.from(), seen.to()),
         outages.size() == incident.size() ? outages.stream().reduce(0, Integer::sum) : null,
         null,

@@ -14,6 +14,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.SwitchoverEnd;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +68,7 @@ final class MoveCause {
   /** The cause if a planned switchover moved the address; empty otherwise. */
   static Optional<Cause> switchover(@Nullable SwitchoverStatus switchover, Transition move) {
     return run(switchover)
-        .filter(r -> r.to().equals(move.to()) && r.addresses().contains(move.address()))
+        .filter(r -> r.to().equals(move.to()) && r.addresses().contains(move.address().toString()))
         .filter(r -> move.from() == null || r.from().contains(move.from()))
         .filter(r -> !move.at().isBefore(Instant.parse(r.startedAt()).minus(SLACK)))
         .filter(r -> !move.at().isAfter(SwitchoverEnd.at(r).plus(SLACK)))
@@ -80,7 +81,7 @@ final class MoveCause {
    * or after the time limit of a switchover.
    */
   static boolean excuses(
-      @Nullable SwitchoverStatus switchover, Map<String, Set<String>> contested, Instant now) {
+      @Nullable SwitchoverStatus switchover, Map<IpAddress, Set<String>> contested, Instant now) {
     return !contested.isEmpty()
         && run(switchover)
             .filter(r -> r.endedAt() == null && !now.isAfter(SwitchoverEnd.at(r).plus(SLACK)))
@@ -89,7 +90,7 @@ final class MoveCause {
                     contested.entrySet().stream()
                         .allMatch(
                             e ->
-                                r.addresses().contains(e.getKey())
+                                r.addresses().contains(e.getKey().toString())
                                     && e.getValue().stream()
                                         .allMatch(n -> n.equals(r.to()) || r.from().contains(n))))
             .isPresent();

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
@@ -40,7 +41,7 @@ final class SecondMachines {
 
   /** The True condition. It claims nothing about other machines unless the holders have asked. */
   static Line none(Snapshot seen) {
-    List<String> unasked =
+    List<IpAddress> unasked =
         seen.addresses().stream()
             .filter(
                 address ->
@@ -54,12 +55,12 @@ final class SecondMachines {
             ? "One node holds each virtual IP, and no other machine answers its ARP probes."
             : ("One node holds each virtual IP. Whether a machine that does not report has %s, too,"
                     + " is not known: the holder's agent sends no ARP probes.")
-                .formatted(String.join(", ", unasked)));
+                .formatted(IpAddress.join(", ", unasked)));
   }
 
   /** Empty for a node whose own report tells whether it has the address: that is newer. */
   private static Optional<String> text(Snapshot seen, HolderViews view, String holder, String mac) {
-    String address = view.address();
+    IpAddress address = view.address();
     Optional<NodeSight> node =
         seen.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
     if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
@@ -84,7 +85,7 @@ final class SecondMachines {
     return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
   }
 
-  private static boolean runs(NodeSight node, String address) {
+  private static boolean runs(NodeSight node, IpAddress address) {
     NodeReport last = node.report();
     return last != null && last.vrrp().stream().anyMatch(vrrp -> vrrp.address().equals(address));
   }

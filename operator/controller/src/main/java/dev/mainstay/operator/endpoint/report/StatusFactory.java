@@ -15,6 +15,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.Placement;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.ConditionSet;
@@ -41,7 +42,7 @@ final class StatusFactory {
   static ControlPlaneEndpointStatus status(
       Snapshot seen, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
     EndpointPlan plan = outcome.plan();
-    Map<String, HolderViews> holders = new HashMap<>();
+    Map<IpAddress, HolderViews> holders = new HashMap<>();
     seen.holders().views().forEach(view -> holders.put(view.address(), view));
     List<VirtualIPStatus> addresses =
         plan.instances().stream()
@@ -59,10 +60,10 @@ final class StatusFactory {
             Clock.fixed(seen.now(), ZoneOffset.UTC));
     Conditions.put(conditions, seen, outcome, doubts);
     var slot = new PortSlot(plan.slot());
-    String first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
+    IpAddress first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
     return new ControlPlaneEndpointStatus(
         seen.generation(),
-        first == null ? null : "https://" + first + ":" + plan.port(),
+        first == null ? null : "https://" + first.withPort(plan.port()),
         addresses.isEmpty() ? null : holder(addresses.getFirst()),
         seen.readyNodes() + "/" + seen.nodes().size(),
         seen.backendsUp() + "/" + seen.backends(),
@@ -82,7 +83,7 @@ final class StatusFactory {
   /** An address that every node should announce by BGP. */
   private static VirtualIPStatus announced(Snapshot seen, EndpointPlan.Instance instance) {
     return new VirtualIPStatus(
-        instance.address(),
+        instance.address().toString(),
         Placement.LOOPBACK,
         null,
         null,
@@ -107,7 +108,7 @@ final class StatusFactory {
     Optional<String> holder = views.holder();
     Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
     return new VirtualIPStatus(
-        instance.address(),
+        instance.address().toString(),
         holder
             .map(h -> allocated == null ? null : allocated.seats().get(h))
             .map(Allocation.Seat::iface)
@@ -124,10 +125,10 @@ final class StatusFactory {
    * When the holder took the address. The time in the status is kept while the holder stays the
    * same; otherwise this is the time of the snapshot.
    */
-  private static String since(Snapshot seen, String address, String holder) {
+  private static String since(Snapshot seen, IpAddress address, String holder) {
     return Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
         .flatMap(List::stream)
-        .filter(v -> v.address().equals(address) && holder.equals(v.holder()))
+        .filter(v -> v.address().equals(address.toString()) && holder.equals(v.holder()))
         .map(VirtualIPStatus::since)
         .findFirst()
         .orElse(seen.now().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -145,7 +146,7 @@ final class StatusFactory {
               result.add(
                   new NodeStatus(
                       n.getKey(),
-                      n.getValue().isEmpty() ? null : n.getValue(),
+                      n.getValue().map(IpAddress::toString).orElse(null),
                       report.map(StatusFactory::role).orElse(Role.Unknown),
                       report.map(r -> r.healthyLoadBalancers() + "/2").orElse(null),
                       report.map(NodeReport::backendsUp).orElse(null),

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class WokenClients {
     Integer before = move.wokenClients();
     return Optional.ofNullable(nodes.get(move.to()))
         .map(NodeSight::report)
-        .map(report -> report.woken().get(move.address()))
+        .flatMap(report -> IpAddress.parse(move.address()).map(report.woken()::get))
         .map(count -> Math.clamp(count, 0, Failover.MOST_WOKEN_CLIENTS))
         .filter(count -> before == null || count > before) // an agent that restarts counts anew
         .map(move::withWokenClients)

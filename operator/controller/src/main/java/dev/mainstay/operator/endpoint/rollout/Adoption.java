@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +37,7 @@ final class Adoption {
 
   /** Writes a node's configuration, unless the node would take the address from another node. */
   static Step write(RolloutState s, String node) {
-    for (Map.Entry<String, List<String>> address : new TreeMap<>(s.owned()).entrySet()) {
+    for (Map.Entry<IpAddress, List<String>> address : new TreeMap<>(s.owned()).entrySet()) {
       if (!address.getValue().contains(node)) {
         // Such a node has its configuration already, and takes the addresses over by itself.
         boolean oneHasAll =

@@ -4,8 +4,8 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
-import dev.mainstay.operator.endpoint.plan.Ipv4;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  *     does not exist
  * @param online by virtual IP, the other nodes, unless they are down themselves
  */
-public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<String>> online) {
+public record Connectivity(
+    Map<IpAddress, Set<String>> offline, Map<IpAddress, Set<String>> online) {
   /** With BGP no node is offline, because the addresses belong to no network. */
   public static Connectivity of(Snapshot seen, EndpointPlan plan) {
-    Map<String, Set<String>> offline = new TreeMap<>();
-    Map<String, Set<String>> online = new TreeMap<>();
+    Map<IpAddress, Set<String>> offline = new TreeMap<>();
+    Map<IpAddress, Set<String>> online = new TreeMap<>();
     Set<String> members = plan.candidates();
     Map<String, NodeReport> reports = seen.reports();
     for (Instance instance : plan.instances()) {
@@ -52,7 +53,7 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
   /**
    * The list of interfaces follows a link that is back only after ten seconds, the state at once.
    */
-  private static boolean takesPart(@Nullable NodeReport report, String address) {
+  private static boolean takesPart(@Nullable NodeReport report, IpAddress address) {
     return report != null
         && report.vrrp().stream()
             .filter(vrrp -> vrrp.address().equals(address))
@@ -75,10 +76,10 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
     return agent.interfaces().stream()
         .filter(nic -> nic.name().equals(candidate.iface()))
         .flatMap(nic -> nic.addresses().stream())
-        .anyMatch(cidr -> Ipv4.host(cidr).equals(candidate.source()));
+        .anyMatch(cidr -> cidr.address().equals(candidate.source()));
   }
 
-  public boolean isOffline(String node, String address) {
+  public boolean isOffline(String node, IpAddress address) {
     return offline.getOrDefault(address, Set.of()).contains(node);
   }
 
@@ -86,15 +87,15 @@ public record Connectivity(Map<String, Set<String>> offline, Map<String, Set<Str
    * Virtual IPs that are not expected of this node. Empty for a node that lacks all networks: that
    * is a fault of the node, and a roll-out waits for it.
    */
-  public Set<String> excused(String node) {
-    Set<String> lacking = new TreeSet<>(offline.keySet());
+  public Set<IpAddress> excused(String node) {
+    Set<IpAddress> lacking = new TreeSet<>(offline.keySet());
     lacking.removeIf(address -> !isOffline(node, address));
     return lacking.size() < offline.size() ? lacking : Set.of();
   }
 
   /** Virtual IPs whose network is left on fewer than this number of nodes. */
-  Set<String> leftOnFewerThan(int nodes) {
-    Set<String> found = new TreeSet<>(offline.keySet());
+  Set<IpAddress> leftOnFewerThan(int nodes) {
+    Set<IpAddress> found = new TreeSet<>(offline.keySet());
     found.removeIf(
         address ->
             offline.getOrDefault(address, Set.of()).isEmpty()

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -146,7 +147,7 @@ final class Fitness {
    * The same for some of the addresses. Another address may be on a different network that has its
    * own fault.
    */
-  String unfit(String name, Predicate<String> addresses) {
+  String unfit(String name, Predicate<IpAddress> addresses) {
     NodeReport report = reports.get(name);
     Node node = seen.nodes().get(name);
     if (node == null || !node.ready()) {
@@ -161,7 +162,7 @@ final class Fitness {
     if (report.vrrp().isEmpty()) {
       return "its %s has no configuration yet".formatted(provider);
     }
-    Set<String> expected = new HashSet<>(seen.addresses());
+    Set<IpAddress> expected = new HashSet<>(seen.addresses());
     expected.removeAll(links.excused(name));
     String states =
         report.vrrp().stream()

@@ -6,6 +6,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class Leavers {
   /** The agents of nodes that are not selected, which no probe watches. */
   public interface Agents {
     /** Empty if the agent gives no report. */
-    Optional<NodeReport> ask(String address, int statusPort);
+    Optional<NodeReport> ask(IpAddress address, int statusPort);
   }
 
   /** The same settings, with pods on the nodes that have not finished leaving. */

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -17,15 +18,15 @@ import java.util.TreeSet;
  * @param dead addresses that no node can serve
  * @param unprotected these, and those that only one node can serve, so that nobody takes over
  */
-record NetworkFaults(Set<String> dead, Set<String> unprotected) {
+record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
   /** Much longer than two reports can disagree about an ordinary move. */
   private static final Duration SPLIT = Duration.ofSeconds(10);
 
   static NetworkFaults of(Snapshot seen, Connectivity links, Memory memory) {
-    Set<String> split = split(seen.holders(), links, memory);
-    Set<String> dead = links.leftOnFewerThan(1);
+    Set<IpAddress> split = split(seen.holders(), links, memory);
+    Set<IpAddress> dead = links.leftOnFewerThan(1);
     dead.addAll(split);
-    Set<String> unprotected = links.leftOnFewerThan(2);
+    Set<IpAddress> unprotected = links.leftOnFewerThan(2);
     unprotected.addAll(split);
     return new NetworkFaults(
         dead.containsAll(seen.addresses()) ? Set.of() : dead,
@@ -36,8 +37,8 @@ record NetworkFaults(Set<String> dead, Set<String> unprotected) {
    * Addresses that every node has. A network may fail while its links stay up, as is usual with
    * virtual machines. Then no keepalived hears another one.
    */
-  private static Set<String> split(Holders holders, Connectivity links, Memory memory) {
-    Set<String> split = new TreeSet<>();
+  private static Set<IpAddress> split(Holders holders, Connectivity links, Memory memory) {
+    Set<IpAddress> split = new TreeSet<>();
     holders
         .inSeveralKernels()
         .forEach(
@@ -62,7 +63,7 @@ record NetworkFaults(Set<String> dead, Set<String> unprotected) {
     return without(all, unprotected);
   }
 
-  private static Holders without(Holders all, Set<String> addresses) {
+  private static Holders without(Holders all, Set<IpAddress> addresses) {
     HolderSight own = all.own();
     return new Holders(
         without(all.answers(), addresses),
@@ -77,8 +78,9 @@ record NetworkFaults(Set<String> dead, Set<String> unprotected) {
         all.dead());
   }
 
-  private static <T> Map<String, T> without(Map<String, T> byAddress, Set<String> addresses) {
-    Map<String, T> left = new TreeMap<>(byAddress);
+  private static <T> Map<IpAddress, T> without(
+      Map<IpAddress, T> byAddress, Set<IpAddress> addresses) {
+    Map<IpAddress, T> left = new TreeMap<>(byAddress);
     left.keySet().removeAll(addresses);
     return left;
   }

@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -120,7 +121,7 @@ public final class NextStep {
     if (repair.isPresent()) {
       return instead(repair.get());
     }
-    Map<String, Optional<String>> holders = faults.served(seen.holders()).agreed();
+    Map<IpAddress, Optional<String>> holders = faults.served(seen.holders()).agreed();
     Switchovers.Decision decision =
         Switchovers.decide(
             new Switchovers.Input(
@@ -154,9 +155,10 @@ public final class NextStep {
    * switchover.
    */
   private List<Switchovers.Candidate> candidates(
-      RolloutState state, Map<String, Optional<String>> holders) {
+      RolloutState state, Map<IpAddress, Optional<String>> holders) {
     // Only addresses with a holder can move now. Network faults of other addresses do not matter.
-    Predicate<String> held = address -> holders.getOrDefault(address, Optional.empty()).isPresent();
+    Predicate<IpAddress> held =
+        address -> holders.getOrDefault(address, Optional.empty()).isPresent();
     Map<String, NodeReport> reports = seen.reports();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())

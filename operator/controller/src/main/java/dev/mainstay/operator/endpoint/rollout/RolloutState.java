@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,8 @@ public record RolloutState(
     Set<String> holders,
     Set<String> soleHolders,
     String doubt,
-    Map<String, Set<String>> contested,
-    Map<String, List<String>> owned,
+    Map<IpAddress, Set<String>> contested,
+    Map<IpAddress, List<String>> owned,
     String managed,
     Map<String, String> wantedVrrp,
     Map<String, String> writtenVrrp,

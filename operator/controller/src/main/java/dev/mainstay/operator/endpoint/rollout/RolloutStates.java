@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Line;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -73,8 +74,8 @@ final class RolloutStates {
       Map<Component, String> wantedTemplates,
       Set<Component> damaged,
       String doubt,
-      Map<String, Set<String>> contested,
-      Map<String, List<String>> owned,
+      Map<IpAddress, Set<String>> contested,
+      Map<IpAddress, List<String>> owned,
       Map<String, String> wantedVrrp) {
     List<RolloutState.Pod> pods = seen.pods().stream().flatMap(this::pod).toList();
     Map<String, RolloutState.Node> nodes = new HashMap<>();
@@ -102,8 +103,8 @@ final class RolloutStates {
    * Virtual IPs that a node has without keepalived. Empty while a kube-vip may have an address,
    * because then all nodes start together when kube-vip stops.
    */
-  private Map<String, List<String>> owned() {
-    Map<String, List<String>> owned = new HashMap<>();
+  private Map<IpAddress, List<String>> owned() {
+    Map<IpAddress, List<String>> owned = new HashMap<>();
     if (seen.former().kubeVip() != null || seen.runsFurther()) {
       return owned;
     }

@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.rollout.Step.Cause;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,7 +40,7 @@ public final class SwitchoverEnd {
   /** The current state of the run: still in progress, completed or failed. */
   static SwitchoverRun of(Input in, SwitchoverRun run) {
     List<Optional<String>> now =
-        run.addresses().stream()
+        IpAddress.parseAll(run.addresses()).stream()
             .filter(in.holders()::containsKey)
             .map(a -> in.holders().getOrDefault(a, Optional.empty()))
             .toList();
@@ -147,7 +148,7 @@ public final class SwitchoverEnd {
       return refusal(
           in, asked, "which is cordoned and would hand over again at once. Uncordon it first");
     }
-    Optional<String> offline =
+    Optional<IpAddress> offline =
         in.holders().keySet().stream().filter(candidate.get().offline()::contains).findFirst();
     if (offline.isPresent()) {
       return refusal(

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.operator.endpoint.rollout.Step.Cause;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
 
@@ -50,7 +51,7 @@ public final class SwitchoverSteps {
     for (String holder : run.from()) {
       String written = s.writtenVrrp().get(holder);
       if (written != null) {
-        String giving = SwitchoverText.giving(written, run.addresses());
+        String giving = SwitchoverText.giving(written, IpAddress.parseAll(run.addresses()));
         Optional<Step> step =
             giving.equals(written)
                 ? Peers.unconfirmed(s, holder).or(() -> notLowered(s, holder))
@@ -61,7 +62,7 @@ public final class SwitchoverSteps {
       }
     }
     String written = s.writtenVrrp().getOrDefault(run.to(), "");
-    String taking = SwitchoverText.taking(written, run.addresses());
+    String taking = SwitchoverText.taking(written, IpAddress.parseAll(run.addresses()));
     if (!taking.equals(written)) {
       return new WriteVrrp(run.to(), taking);
     }

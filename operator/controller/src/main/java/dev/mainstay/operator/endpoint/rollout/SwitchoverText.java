@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class SwitchoverText {
    * The configuration of the target: top priority, the right to preempt, and a line that makes its
    * agent add the address and announce it before keepalived takes it over.
    */
-  public static String taking(String text, Collection<String> addresses) {
+  public static String taking(String text, Collection<IpAddress> addresses) {
     return changed(
         text,
         addresses,
@@ -51,7 +52,7 @@ public final class SwitchoverText {
    * The configuration of the holder, with a priority below the top one. Most configurations need no
    * change.
    */
-  public static String giving(String text, Collection<String> addresses) {
+  public static String giving(String text, Collection<IpAddress> addresses) {
     return changed(
         text,
         addresses,
@@ -93,7 +94,7 @@ public final class SwitchoverText {
   }
 
   private static String changed(
-      String text, Collection<String> addresses, Change inBlock, Change inHead) {
+      String text, Collection<IpAddress> addresses, Change inBlock, Change inHead) {
     List<String> lines = new ArrayList<>();
     String block = "";
     for (String line : settled(text).lines().toList()) {
@@ -101,7 +102,10 @@ public final class SwitchoverText {
       if (line.startsWith(INSTANCE) && names(line, addresses)) {
         lines.addAll(inHead.of(line));
       } else {
-        lines.addAll(addresses.contains(block) ? inBlock.of(line) : List.of(line));
+        lines.addAll(
+            IpAddress.parse(block).filter(addresses::contains).isPresent()
+                ? inBlock.of(line)
+                : List.of(line));
       }
     }
     return joined(lines);
@@ -115,7 +119,7 @@ public final class SwitchoverText {
     return line.startsWith("}") ? "" : current;
   }
 
-  private static boolean names(String line, Collection<String> addresses) {
+  private static boolean names(String line, Collection<IpAddress> addresses) {
     return addresses.stream().anyMatch(a -> NodeHead.names(line, a));
   }
 

@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.rollout.Step.Cause;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +43,7 @@ public final class Switchovers {
       Optional<String> asked,
       @Nullable SwitchoverStatus previous,
       Optional<Step.HandOver> handOver,
-      Map<String, Optional<String>> holders,
+      Map<IpAddress, Optional<String>> holders,
       List<Candidate> candidates) {
     public Input {
       holders = new TreeMap<>(holders);
@@ -74,7 +75,7 @@ public final class Switchovers {
       String unfit,
       boolean heard,
       boolean current,
-      Set<String> offline) {
+      Set<IpAddress> offline) {
     /** A node that has all networks. */
     public Candidate(
         String node,
@@ -200,7 +201,7 @@ public final class Switchovers {
         .toList();
   }
 
-  private static boolean canPass(Input in, String address, String from, Candidate to) {
+  private static boolean canPass(Input in, IpAddress address, String from, Candidate to) {
     return from.equals(holder(in, address)) && !to.offline().contains(address);
   }
 
@@ -225,12 +226,12 @@ public final class Switchovers {
     return in.candidates().stream().anyMatch(c -> c.node().equals(node) && c.polled());
   }
 
-  private static SwitchoverRun run(Input in, String to, Cause cause, Predicate<String> moves) {
-    List<String> addresses = in.holders().keySet().stream().filter(moves).toList();
+  private static SwitchoverRun run(Input in, String to, Cause cause, Predicate<IpAddress> moves) {
+    List<IpAddress> addresses = in.holders().keySet().stream().filter(moves).toList();
     return new SwitchoverRun(
         to,
         addresses.stream().map(a -> holder(in, a)).distinct().sorted().toList(),
-        addresses,
+        addresses.stream().map(IpAddress::toString).toList(),
         cause.text(),
         in.now().truncatedTo(ChronoUnit.MILLIS).toString(),
         null,
@@ -238,7 +239,7 @@ public final class Switchovers {
         null);
   }
 
-  private static String holder(Input in, String address) {
+  private static String holder(Input in, IpAddress address) {
     return in.holders().getOrDefault(address, Optional.empty()).orElse("");
   }
 

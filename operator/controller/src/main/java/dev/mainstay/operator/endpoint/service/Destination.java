@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.service;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,7 +10,7 @@ import java.util.stream.Collectors;
  * @param addresses sorted, so that equal sets are equal lists
  * @param port 0 if the object names none
  */
-public record Destination(List<String> addresses, int port) {
+public record Destination(List<IpAddress> addresses, int port) {
   /** The object is missing or empty. */
   public static final Destination NONE = new Destination(List.of(), 0);
 
@@ -26,6 +27,6 @@ public record Destination(List<String> addresses, int port) {
   public String text() {
     return isEmpty()
         ? "no address"
-        : addresses.stream().map(a -> a + ":" + port).collect(Collectors.joining(", "));
+        : addresses.stream().map(a -> a.withPort(port)).collect(Collectors.joining(", "));
   }
 }

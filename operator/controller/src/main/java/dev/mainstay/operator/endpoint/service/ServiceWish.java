@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.service;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,7 @@ public record ServiceWish(
     Destination virtualIp,
     boolean answers,
     Destination apiServers,
-    List<String> staying) {
+    List<IpAddress> staying) {
 
   /**
    * Reads the wish from a snapshot.
@@ -34,7 +35,7 @@ public record ServiceWish(
    * @param operatorPort port on which the operator's replicas look for API servers
    */
   public static ServiceWish of(Snapshot seen, boolean removing, String oldest, int operatorPort) {
-    List<String> first = seen.addresses().stream().limit(1).toList();
+    List<IpAddress> first = seen.addresses().stream().limit(1).toList();
     int apiPort = seen.cluster().apiPort();
     Optional<Line> refusal = Optional.empty();
     if (!oldest.equals(seen.name())) {
@@ -52,7 +53,7 @@ public record ServiceWish(
         removing ? List.of() : seen.addresses());
   }
 
-  private static boolean answers(Snapshot seen, String address) {
+  private static boolean answers(Snapshot seen, IpAddress address) {
     if (!seen.isConfigured(address) || seen.backendsUp() == 0) {
       return false;
     }
@@ -67,13 +68,13 @@ public record ServiceWish(
    * Addresses of the API servers that work. If none seems to, all of them: the operator has just
    * reached one, and an empty Service helps nobody.
    */
-  static List<String> apiServers(Collection<Node> nodes, Collection<String> down) {
-    List<String> working =
+  static List<IpAddress> apiServers(Collection<Node> nodes, Collection<String> down) {
+    List<IpAddress> working =
         addresses(nodes.stream().filter(n -> n.ready() && !down.contains(n.name())).toList());
     return working.isEmpty() ? addresses(nodes) : working;
   }
 
-  private static List<String> addresses(Collection<Node> nodes) {
+  private static List<IpAddress> addresses(Collection<Node> nodes) {
     return nodes.stream().flatMap(node -> node.internalIp().stream()).toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.service;
 
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -46,7 +47,7 @@ public record Slice(Destination to, @Nullable String owner, boolean virtual, boo
             .orElse(0);
     ObjectMeta metadata = Objects.requireNonNullElseGet(slice.getMetadata(), ObjectMeta::new);
     return new Slice(
-        new Destination(addresses, port),
+        new Destination(IpAddress.parseAll(addresses), port),
         metadata.getLabels().get(Labels.ENDPOINT),
         metadata.getAnnotations().containsKey(Labels.ADDRESSES),
         !"IPv6".equals(slice.getAddressType()));

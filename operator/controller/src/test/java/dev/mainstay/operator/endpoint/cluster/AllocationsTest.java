@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.cluster;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -124,7 +125,7 @@ class AllocationsTest {
     Numbers numbers = numbers("other", config);
 
     // Then
-    assertThat(numbers.leftovers().owner("192.0.2.7").orElse(null)).isEqualTo(owner);
+    assertThat(numbers.leftovers().owner(ip("192.0.2.7")).orElse(null)).isEqualTo(owner);
     assertThat(numbers.leftovers().names()).containsExactly("main");
   }
 
@@ -139,7 +140,7 @@ class AllocationsTest {
             new Allocation(
                 1,
                 Map.of(
-                    "192.0.2.100",
+                    ip("192.0.2.100"),
                     new Allocation.Instance(
                         77,
                         Map.of(
@@ -165,7 +166,8 @@ class AllocationsTest {
   }
 
   private static Allocation allocation(int slot, int routerId) {
-    return new Allocation(slot, Map.of("192.0.2.100", new Allocation.Instance(routerId, Map.of())));
+    return new Allocation(
+        slot, Map.of(ip("192.0.2.100"), new Allocation.Instance(routerId, Map.of())));
   }
 
   private static ConfigMap config(String endpoint, String allocation) {

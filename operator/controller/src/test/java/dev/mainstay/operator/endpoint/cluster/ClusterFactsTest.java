@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -32,7 +33,7 @@ class ClusterFactsTest {
   /** Kubernetes 1.31 and 1.32 serve ServiceCIDRs only if that is enabled. */
   @ParameterizedTest(name = "ServiceCIDRs are served: {0}")
   @CsvSource({"true, 10.96.0.0/16", "false, 10.96.0.1/32"})
-  void serviceAddressOfApiServerIsKnownWithoutServiceCidrs(boolean served, String range)
+  void serviceAddressOfApiServerIsKnownWithoutServiceCidrs(boolean served, IpPrefix range)
       throws IOException {
     // Given
     String ranges = "{\"items\":[{\"spec\":{\"cidrs\":[\"10.96.0.0/16\"]}}]}";

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.cluster;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
@@ -7,6 +8,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -24,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * still runs.
  */
 class GathererTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
 
   @ParameterizedTest
   @CsvSource({
@@ -71,7 +73,7 @@ class GathererTest {
     // Given
     ControlPlaneEndpoint first = endpoint("older", "2026-01-01T00:00:00Z");
     ControlPlaneEndpoint second = endpoint("younger", "2026-01-02T00:00:00Z");
-    BiPredicate<ControlPlaneEndpoint, String> serves =
+    BiPredicate<ControlPlaneEndpoint, IpAddress> serves =
         (e, a) -> e.getMetadata().getName().equals("older") ? older : younger;
 
     // Then

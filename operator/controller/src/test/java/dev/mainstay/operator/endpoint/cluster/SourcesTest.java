@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.cluster;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -44,7 +45,7 @@ class SourcesTest {
             .build();
 
     // Then
-    assertThat(Sources.hostAddress(status)).contains("192.0.2.11");
+    assertThat(Sources.hostAddress(status)).contains(ip("192.0.2.11"));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Specs;
@@ -41,7 +42,7 @@ class AddressLifetimeTest {
     // Given
     List<Candidate> candidates =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(i -> new Candidate("cp-" + i, "eth0", "192.0.2.1" + i, 255 - i, false))
+            .mapToObj(i -> new Candidate("cp-" + i, "eth0", ip("192.0.2.1" + i), 255 - i, false))
             .toList();
     var plan =
         new EndpointPlan(
@@ -49,7 +50,7 @@ class AddressLifetimeTest {
             Specs.with(PROVIDERS.get(provider)),
             0,
             List.of(),
-            List.of(new Instance("192.0.2.100", 51, candidates)),
+            List.of(new Instance(ip("192.0.2.100"), 51, candidates)),
             new Allocation(0, Map.of()),
             needed);
     var file = new ConfigWriter();

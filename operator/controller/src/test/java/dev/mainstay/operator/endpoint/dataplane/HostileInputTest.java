@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
@@ -69,13 +70,14 @@ class HostileInputTest {
             spec.kubeVip(),
             spec.deletionPolicy(),
             spec.paused());
-    return plan(endpoint, hostile, List.of(new Backend(backend, "192.0.2.11", 6443)), List.of());
+    return plan(
+        endpoint, hostile, List.of(new Backend(backend, ip("192.0.2.11"), 6443)), List.of());
   }
 
   private static String vrrp(String endpoint, String node, String nic) {
-    var self = new Candidate(node, nic, "192.0.2.11", 254, false);
-    var peer = new Candidate("cp-2", "eth0", "192.0.2.12", 170, false);
-    var instance = new Instance("192.0.2.100", 51, List.of(self, peer));
+    var self = new Candidate(node, nic, ip("192.0.2.11"), 254, false);
+    var peer = new Candidate("cp-2", "eth0", ip("192.0.2.12"), 170, false);
+    var instance = new Instance(ip("192.0.2.100"), 51, List.of(self, peer));
     EndpointPlan plan = plan(endpoint, Specs.with("port: 8443"), List.of(), List.of(instance));
     return KeepalivedRenderer.render(plan, node, 1, new Timing(100));
   }

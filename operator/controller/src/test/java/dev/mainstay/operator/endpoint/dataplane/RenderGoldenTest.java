@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedRenderer;
@@ -128,7 +130,7 @@ class RenderGoldenTest {
 
   private static List<Backend> backends(String prefix, int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(i -> new Backend("cp-" + i, prefix + (10 + i), 6443))
+        .mapToObj(i -> new Backend("cp-" + i, ip(prefix + (10 + i)), 6443))
         .toList();
   }
 
@@ -140,7 +142,7 @@ class RenderGoldenTest {
       String prefix = address.contains(":") ? "2001:db8::" : "192.0.2.";
       instances.add(
           new Instance(
-              address,
+              ip(address),
               51 + instances.size(),
               IntStream.rangeClosed(1, count)
                   .mapToObj(
@@ -148,7 +150,7 @@ class RenderGoldenTest {
                           new Candidate(
                               "cp-" + i,
                               "eth0",
-                              prefix + (10 + i),
+                              ip(prefix + (10 + i)),
                               List.of(254, 170, 85).get(i - 1),
                               preempt))
                   .toList()));

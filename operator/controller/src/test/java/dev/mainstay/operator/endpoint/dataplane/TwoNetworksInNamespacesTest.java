@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Specs;
@@ -139,10 +140,11 @@ class TwoNetworksInNamespacesTest {
 
   private static Instance instance(String subnet, String nic, int routerId) {
     return new Instance(
-        subnet + 100,
+        ip(subnet + 100),
         routerId,
         IntStream.rangeClosed(1, 3)
-            .mapToObj(i -> new Candidate("cp-" + i, nic, subnet + (10 + i), 339 - 85 * i, false))
+            .mapToObj(
+                i -> new Candidate("cp-" + i, nic, ip(subnet + (10 + i)), 339 - 85 * i, false))
             .toList());
   }
 }

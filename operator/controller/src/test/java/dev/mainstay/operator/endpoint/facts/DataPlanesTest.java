@@ -1,7 +1,9 @@
 package dev.mainstay.operator.endpoint.facts;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataPlanesTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
 
   @ParameterizedTest
   @CsvSource(
@@ -41,7 +43,7 @@ class DataPlanesTest {
       boolean later) {
     // Given
     var nanos = new AtomicLong();
-    var idle = new Stopwatch<String>(nanos::get);
+    var idle = new Stopwatch<IpAddress>(nanos::get);
     var vrrp = new NodeReport.Vrrp(VIP, nic, state, null, present);
     var report =
         new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);

@@ -1,10 +1,13 @@
 package dev.mainstay.operator.endpoint.facts;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import java.time.Instant;
@@ -15,12 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FormerOwnersTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Node NODE =
       new Node(
           "cp-1",
           Map.of(),
-          Optional.of("192.0.2.11"),
+          Optional.of(ip("192.0.2.11")),
           List.of("192.0.2.11"),
           List.of(),
           false,
@@ -47,7 +50,7 @@ class FormerOwnersTest {
             state.isEmpty() ? List.of() : List.of(new Vrrp(VIP, "eth0", state, null, true)),
             null,
             Map.of(),
-            List.of(new NodeReport.Nic("eth0", "52:54:00:12:34:56", List.of(has))),
+            List.of(new NodeReport.Nic("eth0", "52:54:00:12:34:56", prefixes(has))),
             List.of(),
             false,
             null);

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.facts;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import java.time.Instant;
 import java.util.Arrays;
@@ -83,15 +85,17 @@ class HoldersTest {
   @Test
   void holderSeenOnlyByAnotherReplicaIsNamed() {
     // Given
-    Map<String, Set<String>> first = Map.of("192.0.2.100", Set.of("cp-1"));
-    Map<String, Set<String>> both = Map.of("192.0.2.100", Set.of("cp-1", "cp-2"));
+    Map<IpAddress, Set<String>> first = Map.of(ip("192.0.2.100"), Set.of("cp-1"));
+    Map<IpAddress, Set<String>> both = Map.of(ip("192.0.2.100"), Set.of("cp-1", "cp-2"));
     var leader =
-        new HolderSight(Map.of("192.0.2.100", "cp-1"), first, first, Set.of("cp-1", "cp-3"));
+        new HolderSight(Map.of(ip("192.0.2.100"), "cp-1"), first, first, Set.of("cp-1", "cp-3"));
     var third =
-        new HolderSight(Map.of("192.0.2.100", "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
+        new HolderSight(
+            Map.of(ip("192.0.2.100"), "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
 
     // When
-    HolderViews views = HolderViews.of("192.0.2.100", Map.of("cp-1", leader, "cp-3", third), false);
+    HolderViews views =
+        HolderViews.of(ip("192.0.2.100"), Map.of("cp-1", leader, "cp-3", third), false);
 
     // Then
     assertThat(Holders.doubt(List.of(views)).orElseThrow())
@@ -116,8 +120,9 @@ class HoldersTest {
       String kernels, String answer, String reports, String sole) {
     // Given
     var sight =
-        new HolderSight(Map.of(), Map.of(), Map.of("192.0.2.100", nodes(kernels)), Set.of());
-    var answers = Map.of("192.0.2.100", new AddressView("cp-" + answer, true, Instant.EPOCH, null));
+        new HolderSight(Map.of(), Map.of(), Map.of(ip("192.0.2.100"), nodes(kernels)), Set.of());
+    var answers =
+        Map.of(ip("192.0.2.100"), new AddressView("cp-" + answer, true, Instant.EPOCH, null));
     var holders = new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of());
 
     // Then
@@ -143,13 +148,13 @@ class HoldersTest {
     Map<String, String> network = new TreeMap<>();
     set(answered).forEach(observer -> network.put(observer, "a"));
     var views =
-        new HolderViews("192.0.2.100", Set.of("a"), Set.of("a"), network, Set.of("a"), false);
+        new HolderViews(ip("192.0.2.100"), Set.of("a"), Set.of("a"), network, Set.of("a"), false);
 
     // When
-    Map<String, Set<String>> seen = Holders.oneSided(List.of(views), set(replicas));
+    Map<IpAddress, Set<String>> seen = Holders.oneSided(List.of(views), set(replicas));
 
     // Then
-    assertThat(seen).isEqualTo(from == null ? Map.of() : Map.of("192.0.2.100", set(from)));
+    assertThat(seen).isEqualTo(from == null ? Map.of() : Map.of(ip("192.0.2.100"), set(from)));
   }
 
   private static Set<String> set(String words) {
@@ -165,7 +170,7 @@ class HoldersTest {
       answers.put("cp-" + sides[0], "cp-" + sides[1]);
     }
     return new HolderViews(
-        "192.0.2.100", nodes(claims), nodes(kernels), answers, nodes(heard), false);
+        ip("192.0.2.100"), nodes(claims), nodes(kernels), answers, nodes(heard), false);
   }
 
   private static Set<String> nodes(String numbers) {

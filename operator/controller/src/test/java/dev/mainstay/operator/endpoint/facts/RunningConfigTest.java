@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.facts;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -16,7 +17,7 @@ class RunningConfigTest {
   void portOfClientsIsReadFromWhatTheRendererWrote(int port) {
     // Given
     var builder =
-        new SnapshotBuilder(Specs.with("port: " + port)).node("cp-1", "192.0.2.11", false);
+        new SnapshotBuilder(Specs.with("port: " + port)).node("cp-1", ip("192.0.2.11"), false);
     Snapshot seen = builder.running("lb", HaproxyRenderer.render(builder.build().plan())).build();
 
     // When

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -9,6 +10,7 @@ import dev.mainstay.operator.endpoint.observe.AddressProbe;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Verdict;
 import java.util.Arrays;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AddressConflictsTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
 
   @ParameterizedTest(name = "ours {0}, found {1}: {2}")
   @CsvSource(
@@ -38,7 +40,7 @@ class AddressConflictsTest {
           """)
   void newAddressIsRejectedWhenInUse(boolean ours, String found, String verdict) {
     // Given
-    Map<String, AddressProbe.Use> uses =
+    Map<IpAddress, AddressProbe.Use> uses =
         found == null
             ? Map.of()
             : switch (found) {
@@ -121,7 +123,7 @@ class AddressConflictsTest {
     Verdict verdict =
         AddressConflicts.nobodyHasNewOnes(
             snapshot()
-                .node(node, "192.0.2.11", false)
+                .node(node, ip("192.0.2.11"), false)
                 .report(node, report)
                 .annotation(Labels.ADOPT, adopt)
                 .surroundings(found(Map.of(VIP, AddressProbe.Use.by("1"))))
@@ -138,7 +140,7 @@ class AddressConflictsTest {
   @CsvSource({"BACKUP, Reject AddressInUse", "INIT, Allow"})
   void onlyKeepalivedThatHasNotStartedCanWaitForKubeVip(String state, String expected) {
     // Given
-    var vrrp = new NodeReport.Vrrp("192.0.2.101", "eth0", state, null, false);
+    var vrrp = new NodeReport.Vrrp(ip("192.0.2.101"), "eth0", state, null, false);
     var report =
         new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
 
@@ -146,7 +148,7 @@ class AddressConflictsTest {
     Verdict verdict =
         AddressConflicts.nobodyHasNewOnes(
             snapshot()
-                .node("cp-1", "192.0.2.11", false)
+                .node("cp-1", ip("192.0.2.11"), false)
                 .report("cp-1", report)
                 .surroundings(found(Map.of(VIP, AddressProbe.Use.by("1"))))
                 .former(
@@ -183,7 +185,7 @@ class AddressConflictsTest {
     // Given
     var leftovers =
         new Leftovers(
-            "mainstay-system", Map.of("old", Set.of(VIP), "other", Set.of("192.0.2.101")));
+            "mainstay-system", Map.of("old", Set.of(VIP), "other", Set.of(ip("192.0.2.101"))));
 
     // When
     Verdict verdict =
@@ -205,7 +207,7 @@ class AddressConflictsTest {
   @Test
   void virtualIpInNodeStatusIsRejected() {
     // Given
-    var in = snapshot().served(VIP).otherNode("cp-2", List.of(VIP), List.of()).build();
+    var in = snapshot().served(VIP).otherNode("cp-2", List.of(VIP.toString()), List.of()).build();
 
     // When
     Verdict verdict = AddressConflicts.noKubeletTookOurs(in);
@@ -219,7 +221,7 @@ class AddressConflictsTest {
   void unservedAddressInNodeStatusIsIgnored() {
     assertThat(
             AddressConflicts.noKubeletTookOurs(
-                snapshot().otherNode("cp-2", List.of(VIP), List.of()).build()))
+                snapshot().otherNode("cp-2", List.of(VIP.toString()), List.of()).build()))
         .isInstanceOf(Verdict.Allow.class);
   }
 
@@ -227,7 +229,7 @@ class AddressConflictsTest {
     return new SnapshotBuilder(Specs.with(""));
   }
 
-  private static Surroundings.Findings found(Map<String, AddressProbe.Use> uses) {
+  private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
     return new Surroundings.Findings(Map.of(), Map.of(), Map.of(), uses, Map.of());
   }
 

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -12,6 +14,7 @@ import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Allocation.Instance;
 import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Verdict;
 import java.util.List;
@@ -25,9 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The data plane has two addresses on eth0 of cp-1 and cp-2, port 6443 and router id 51. */
 class EditPolicyTest {
-  private static final String FIRST = "192.0.2.100";
-  private static final String SECOND = "192.0.2.101";
-  private static final Set<String> BOTH = Set.of(FIRST, SECOND);
+  private static final IpAddress FIRST = ip("192.0.2.100");
+  private static final IpAddress SECOND = ip("192.0.2.101");
+  private static final Set<IpAddress> BOTH = Set.of(FIRST, SECOND);
 
   @ParameterizedTest(name = "{0}, given up {1}")
   @CsvSource(
@@ -81,7 +84,8 @@ class EditPolicyTest {
   void removedInterfaceIsToldFromAChangeOnTheNodes(
       String first, String second, String source, String expected) {
     // Given
-    var seats = Map.of("cp-1", new Seat(254, first, source), "cp-2", new Seat(170, second, source));
+    var seats =
+        Map.of("cp-1", new Seat(254, first, ip(source)), "cp-2", new Seat(170, second, ip(source)));
     var allocation = new Allocation(0, Map.of(FIRST, new Instance(51, seats)));
 
     // Then
@@ -123,8 +127,8 @@ class EditPolicyTest {
     assertThat(text(verdict(snapshot, givenUp))).contains(expected);
   }
 
-  private static SnapshotBuilder snapshot(String fields, Set<String> serving) {
-    var seat = new Seat(254, "eth0", "192.0.2.11");
+  private static SnapshotBuilder snapshot(String fields, Set<IpAddress> serving) {
+    var seat = new Seat(254, "eth0", ip("192.0.2.11"));
     var instance = new Instance(51, Map.of("cp-1", seat, "cp-2", seat));
     var running = new RunningConfig(BOTH, Set.of(6443), Optional.of(Map.of()), Optional.of(51));
     return new SnapshotBuilder(
@@ -142,8 +146,8 @@ class EditPolicyTest {
   private static NodeReport report(String kubeletServer) {
     var nics =
         List.of(
-            new NodeReport.Nic("eth0", null, List.of("192.0.2.11/24")),
-            new NodeReport.Nic("eth1", null, List.of("198.51.100.11/24")));
+            new NodeReport.Nic("eth0", null, prefixes("192.0.2.11/24")),
+            new NodeReport.Nic("eth1", null, prefixes("198.51.100.11/24")));
     return new NodeReport(
         "",
         List.of(),

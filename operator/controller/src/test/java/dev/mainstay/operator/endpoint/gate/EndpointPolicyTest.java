@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
@@ -33,13 +35,13 @@ class EndpointPolicyTest {
   private static NodeFacts node(String name, String address) {
     return new NodeFacts(
         name,
-        address,
+        ip(address),
         false,
         Optional.of(
             new AgentFacts(
                 List.of(
-                    new Nic("lo", List.of("127.0.0.1/8")),
-                    new Nic("eth0", List.of(address + "/24", "192.0.2.100/32"))),
+                    new Nic("lo", prefixes("127.0.0.1/8")),
+                    new Nic("eth0", prefixes(address + "/24", "192.0.2.100/32"))),
                 List.of(22, 6443, 9100))));
   }
 
@@ -106,10 +108,10 @@ class EndpointPolicyTest {
   @Test
   void interfaceWithInvalidNameIsNotUsed() {
     // Given
-    var bridge = new Nic("br!0", List.of("192.0.2.12/24"));
-    var second = new Nic("eth1", List.of("192.0.2.72/24"));
-    var alone = new NodeFacts("cp-2", "192.0.2.12", false, agent(bridge));
-    var spared = new NodeFacts("cp-2", "192.0.2.12", false, agent(bridge, second));
+    var bridge = new Nic("br!0", prefixes("192.0.2.12/24"));
+    var second = new Nic("eth1", prefixes("192.0.2.72/24"));
+    var alone = new NodeFacts("cp-2", ip("192.0.2.12"), false, agent(bridge));
+    var spared = new NodeFacts("cp-2", ip("192.0.2.12"), false, agent(bridge, second));
 
     // When
     Verdict verdict = verdict(spec("192.0.2.100", null, 8443), List.of(NODES.getFirst(), alone));
@@ -143,7 +145,7 @@ class EndpointPolicyTest {
     // When
     Verdict verdict =
         EndpointPolicy.mayServe(
-            new SnapshotBuilder(spec).nodes(NODES).served("192.0.2.100").build());
+            new SnapshotBuilder(spec).nodes(NODES).served(ip("192.0.2.100")).build());
 
     // Then
     assertThat(verdict).isInstanceOf(Verdict.Allow.class);
@@ -152,12 +154,12 @@ class EndpointPolicyTest {
   @Test
   void manuallyAddedAddressIsNotTheNodesOwn() {
     // Given
-    var beside = new Nic("eth0", List.of("192.0.2.11/24", "192.0.2.100/24"));
-    var alone = new Nic("eth1", List.of("192.0.2.100/24"));
+    var beside = new Nic("eth0", prefixes("192.0.2.11/24", "192.0.2.100/24"));
+    var alone = new Nic("eth1", prefixes("192.0.2.100/24"));
 
     // Then
-    assertThat(reason(new NodeFacts("cp-1", "192.0.2.11", false, agent(beside)))).isEmpty();
-    var node = new NodeFacts("cp-1", "198.51.100.11", false, agent(alone));
+    assertThat(reason(new NodeFacts("cp-1", ip("192.0.2.11"), false, agent(beside)))).isEmpty();
+    var node = new NodeFacts("cp-1", ip("198.51.100.11"), false, agent(alone));
     assertThat(reason(node)).contains("AddressBelongsToNode");
   }
 
@@ -166,15 +168,16 @@ class EndpointPolicyTest {
   @CsvSource({"cp-1, , Allow", "new, , Allow", "cp-1, eth1, Allow", "cp-1, eth7, Reject"})
   void lostNetworkDoesNotBlockChanges(String name, @Nullable String nic, String verdict) {
     // Given
-    var seat = new Allocation.Seat(254, "eth1", "198.51.100.11");
+    var seat = new Allocation.Seat(254, "eth1", ip("198.51.100.11"));
     var given = new Allocation.Instance(51, Map.of("cp-1", seat));
     var node =
-        new NodeFacts(name, "192.0.2.11", false, agent(new Nic("eth0", List.of("192.0.2.11/24"))));
+        new NodeFacts(
+            name, ip("192.0.2.11"), false, agent(new Nic("eth0", prefixes("192.0.2.11/24"))));
     var in =
         new SnapshotBuilder(spec("198.51.100.100", nic, 8443))
             .nodes(List.of(node))
-            .served("198.51.100.100")
-            .allocation(new Allocation(0, Map.of("198.51.100.100", given)))
+            .served(ip("198.51.100.100"))
+            .allocation(new Allocation(0, Map.of(ip("198.51.100.100"), given)))
             .build();
 
     // Then
@@ -231,7 +234,7 @@ class EndpointPolicyTest {
 
   @Test
   void missingNodesAreRejectedAndSilentAgentsAwaited() {
-    var silent = List.of(new NodeFacts("cp-1", "192.0.2.11", false, Optional.empty()));
+    var silent = List.of(new NodeFacts("cp-1", ip("192.0.2.11"), false, Optional.empty()));
 
     assertThat(verdict(spec("192.0.2.100", null, 8443), List.of()))
         .isInstanceOfSatisfying(
@@ -254,7 +257,8 @@ class EndpointPolicyTest {
     // Given
     var ours = new RunningConfig(Set.of(), Set.of(own), Optional.empty(), Optional.empty());
     var other =
-        new RunningConfig(Set.of("192.0.2.7"), Set.of(7444), Optional.empty(), Optional.empty());
+        new RunningConfig(
+            Set.of(ip("192.0.2.7")), Set.of(7444), Optional.empty(), Optional.empty());
 
     // When
     Verdict verdict =

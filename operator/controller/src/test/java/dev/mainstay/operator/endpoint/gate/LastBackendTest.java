@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -50,7 +51,7 @@ class LastBackendTest {
             "main",
             Specs.of("virtualIPs: [{address: 192.0.2.100}]"),
             0,
-            names.stream().map(n -> new Backend(n, "192.0.2.1", 6443)).toList(),
+            names.stream().map(n -> new Backend(n, ip("192.0.2.1"), 6443)).toList(),
             List.of(),
             new Allocation(0, Map.of()));
 
@@ -69,7 +70,7 @@ class LastBackendTest {
 
   private static SnapshotBuilder snapshot(String down) {
     var snapshot = new SnapshotBuilder(Specs.with("")).running("vip", "# not HAProxy's");
-    List.of("cp-1", "cp-2", "cp-3").forEach(node -> snapshot.node(node, "192.0.2.1", false));
+    List.of("cp-1", "cp-2", "cp-3").forEach(node -> snapshot.node(node, ip("192.0.2.1"), false));
     for (String entry : down.isEmpty() ? new String[0] : down.split(",", -1)) {
       List<String> away = words(entry.substring(entry.indexOf(':') + 1));
       var twin = new LoadBalancer(true, 3 - away.size(), "h", true, Map.of(), away);

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -31,7 +32,9 @@ class NodePolicyTest {
       String listed, String incomplete, @Nullable String message) {
     // Given
     List<NodeFacts> nodes =
-        words(listed).map(n -> new NodeFacts(n, "192.0.2.11", false, Optional.empty())).toList();
+        words(listed)
+            .map(n -> new NodeFacts(n, ip("192.0.2.11"), false, Optional.empty()))
+            .toList();
 
     // When
     Verdict verdict = NodePolicy.nodesAreComplete(input(nodes, words(incomplete).toList()));

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,7 +107,7 @@ class HostileSpecTest {
     assertThat(rendered(automatic, nodes("cp-1", "eth0"))).contains("dev eth0", "server cp-1 ");
     assertThatThrownBy(() -> rendered(automatic, nodes(hostile, "eth0")))
         .isInstanceOf(IllegalArgumentException.class);
-    var unseen = new NodeFacts("cp-1", "192.0.2.11", false, Optional.empty());
+    var unseen = new NodeFacts("cp-1", ip("192.0.2.11"), false, Optional.empty());
     assertThat(rendered(automatic, nodes("cp-1", hostile)))
         .isEqualTo(rendered(automatic, List.of(unseen, node("cp-2", "eth0", "192.0.2.12"))));
     assertThat(verdict(automatic, nodes("cp-1", hostile))).isInstanceOf(Verdict.Reject.class);
@@ -116,15 +118,15 @@ class HostileSpecTest {
   }
 
   private static NodeFacts node(String name, String nic, String address) {
-    var nics = List.of(new Nic(nic, List.of(address + "/24")));
-    return new NodeFacts(name, address, false, Optional.of(new AgentFacts(nics, List.of())));
+    var nics = List.of(new Nic(nic, prefixes(address + "/24")));
+    return new NodeFacts(name, ip(address), false, Optional.of(new AgentFacts(nics, List.of())));
   }
 
   private static Verdict verdict(ControlPlaneEndpointSpec spec, List<NodeFacts> nodes) {
     return Verdict.strictest(
         List.of(
             EndpointPolicy.mayServe(
-                new SnapshotBuilder(spec).nodes(nodes).served("192.0.2.100").build()),
+                new SnapshotBuilder(spec).nodes(nodes).served(ip("192.0.2.100")).build()),
             IMAGES.mayRun("main", spec)));
   }
 

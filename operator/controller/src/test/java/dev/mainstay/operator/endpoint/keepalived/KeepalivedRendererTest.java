@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,8 +35,8 @@ class KeepalivedRendererTest {
     EndpointPlan plan =
         plan(
             routerId,
-            new Candidate("cp-1", "eth0", "192.0.2.11", priority, false),
-            new Candidate("cp-2", "eth0", peer, 170, false));
+            new Candidate("cp-1", "eth0", ip("192.0.2.11"), priority, false),
+            new Candidate("cp-2", "eth0", ip(peer), 170, false));
 
     // When and Then
     assertThatThrownBy(() -> KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(millis)))
@@ -46,7 +47,7 @@ class KeepalivedRendererTest {
   void omitsLabelThatDoesNotFitAfterInterfaceName() {
     // Given
     EndpointPlan plan =
-        plan(51, new Candidate("cp-1", "enx001122334455", "192.0.2.11", 254, false));
+        plan(51, new Candidate("cp-1", "enx001122334455", ip("192.0.2.11"), 254, false));
 
     // When
     String text = KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(100));
@@ -75,7 +76,7 @@ class KeepalivedRendererTest {
         Specs.with("port: 8443"),
         0,
         List.of(),
-        List.of(new Instance("192.0.2.100", routerId, List.of(candidates))),
+        List.of(new Instance(ip("192.0.2.100"), routerId, List.of(candidates))),
         new Allocation(0, Map.of()));
   }
 }

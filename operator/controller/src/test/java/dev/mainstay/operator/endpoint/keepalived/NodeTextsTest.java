@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
@@ -125,10 +127,10 @@ class NodeTextsTest {
   private static NodeFacts onTwoNetworks(String i) {
     var nics =
         List.of(
-            new Nic("eth0", List.of("192.0.2.1" + i + "/24")),
-            new Nic("eth1", List.of("198.51.100.1" + i + "/24")));
+            new Nic("eth0", prefixes("192.0.2.1" + i + "/24")),
+            new Nic("eth1", prefixes("198.51.100.1" + i + "/24")));
     return new NodeFacts(
-        "cp-" + i, "192.0.2.1" + i, false, Optional.of(new AgentFacts(nics, List.of())));
+        "cp-" + i, ip("192.0.2.1" + i), false, Optional.of(new AgentFacts(nics, List.of())));
   }
 
   private static String interval(String file) {
@@ -157,8 +159,8 @@ class NodeTextsTest {
 
   private static NodeFacts node(String i, boolean cordoned) {
     String address = "192.0.2.1" + i;
-    var nics = List.of(new Nic("eth0", List.of(address + "/24")));
+    var nics = List.of(new Nic("eth0", prefixes(address + "/24")));
     return new NodeFacts(
-        "cp-" + i, address, cordoned, Optional.of(new AgentFacts(nics, List.of())));
+        "cp-" + i, ip(address), cordoned, Optional.of(new AgentFacts(nics, List.of())));
   }
 }

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import static dev.mainstay.operator.endpoint.kubevip.KubeVipProviderTest.SETTINGS;
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
@@ -120,8 +122,11 @@ class BgpProviderTest {
   }
 
   private static NodeFacts node(String i) {
-    var eth0 = new Nic("eth0", List.of("192.0.2.1" + i + "/24"));
+    var eth0 = new Nic("eth0", prefixes("192.0.2.1" + i + "/24"));
     return new NodeFacts(
-        "cp-" + i, "192.0.2.1" + i, false, Optional.of(new AgentFacts(List.of(eth0), List.of())));
+        "cp-" + i,
+        ip("192.0.2.1" + i),
+        false,
+        Optional.of(new AgentFacts(List.of(eth0), List.of())));
   }
 }

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
@@ -254,9 +256,9 @@ class KubeVipProviderTest {
   private static NodeFacts node(String i, String first, String second) {
     var nics =
         List.of(
-            new Nic(first, List.of("192.0.2.1" + i + "/24")),
-            new Nic(second, List.of("198.51.100.1" + i + "/24")));
+            new Nic(first, prefixes("192.0.2.1" + i + "/24")),
+            new Nic(second, prefixes("198.51.100.1" + i + "/24")));
     return new NodeFacts(
-        "cp-" + i, "192.0.2.1" + i, false, Optional.of(new AgentFacts(nics, List.of())));
+        "cp-" + i, ip("192.0.2.1" + i), false, Optional.of(new AgentFacts(nics, List.of())));
   }
 }

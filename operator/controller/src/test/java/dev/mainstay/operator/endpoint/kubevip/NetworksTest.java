@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Specs;
@@ -7,6 +8,7 @@ import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworksTest {
-  private static final String FIRST = "192.0.2.100";
-  private static final String SECOND = "192.0.2.101";
+  private static final IpAddress FIRST = ip("192.0.2.100");
+  private static final IpAddress SECOND = ip("192.0.2.101");
 
   /** By address: node and interface. */
   @ParameterizedTest
@@ -38,7 +40,7 @@ class NetworksTest {
             Specs.with(""),
             0,
             List.of(),
-            List.of(instance(FIRST, first), instance(SECOND, second)),
+            List.of(instance(FIRST.toString(), first), instance(SECOND.toString(), second)),
             new Allocation(0, Map.of()));
 
     // Then
@@ -49,8 +51,8 @@ class NetworksTest {
     List<Candidate> candidates =
         Stream.of(places.split(","))
             .map(place -> place.split(" "))
-            .map(place -> new Candidate(place[0], place[1], "192.0.2.1", 100, false))
+            .map(place -> new Candidate(place[0], place[1], ip("192.0.2.1"), 100, false))
             .toList();
-    return new Instance(address, 51, candidates);
+    return new Instance(ip(address), 51, candidates);
   }
 }

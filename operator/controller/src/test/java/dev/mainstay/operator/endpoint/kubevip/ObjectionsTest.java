@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -41,7 +42,7 @@ class ObjectionsTest {
   void refusesAddressThatNodeHasAlready() {
     // Given
     var former =
-        new FormerOwners(Map.of("192.0.2.100", Map.of("cp-1", "")), null, Set.of(), Set.of());
+        new FormerOwners(Map.of(ip("192.0.2.100"), Map.of("cp-1", "")), null, Set.of(), Set.of());
 
     // When
     Verdict verdict =

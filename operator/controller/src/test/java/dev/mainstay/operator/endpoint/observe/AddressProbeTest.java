@@ -1,10 +1,11 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -27,7 +28,7 @@ class AddressProbeTest {
   @ParameterizedTest
   @CsvSource({"172.30.0.100, 02:42:ac:1e:00:0b", "172.30.0.101, ", "172.30.0.10, "})
   void arpEntryMustBeCompleteAndMatchAddress(String address, String mac) {
-    assertThat(AddressProbe.hardwareAddress(ARP, address).orElse(null)).isEqualTo(mac);
+    assertThat(AddressProbe.hardwareAddress(ARP, ip(address)).orElse(null)).isEqualTo(mac);
   }
 
   static Stream<Arguments> failures() {
@@ -54,7 +55,7 @@ class AddressProbeTest {
             () -> ARP);
 
     // Then
-    assertThat(probe.ask(address, 8443).inUse()).isEqualTo(inUse);
+    assertThat(probe.ask(ip(address), 8443).inUse()).isEqualTo(inUse);
   }
 
   @Test
@@ -73,16 +74,16 @@ class AddressProbeTest {
             () -> ARP);
 
     // Then
-    assertThat(probe.listening("172.30.0.10", Set.of(9442, 9443, 9444, 9450, 9453)))
+    assertThat(probe.listening(ip("172.30.0.10"), Set.of(9442, 9443, 9444, 9450, 9453)))
         .containsExactly(9443);
   }
 
   @Test
   void acceptedConnectionShowsAddressInUse() throws IOException {
     // Given
-    String address = "127.0.0.77"; // it answers, but no interface has it
+    IpAddress address = ip("127.0.0.77"); // it answers, but no interface has it
     int port;
-    try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
+    try (var server = new ServerSocket(0, 1, address.inet())) {
       port = server.getLocalPort();
 
       // When, Then
@@ -100,6 +101,6 @@ class AddressProbeTest {
             (address, port) -> {}, () -> List.of("127.0.0.1 0x1 0x2 02:42:ac:1e:00:69 * eth0"));
 
     // Then
-    assertThat(probe.ask("127.0.0.1", 8443)).isEqualTo(AddressProbe.Use.by(null));
+    assertThat(probe.ask(ip("127.0.0.1"), 8443)).isEqualTo(AddressProbe.Use.by(null));
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -64,7 +65,7 @@ class EndlessAnswerTest {
     answer(() -> "\r\na", Duration.ofMillis(100), Integer.MAX_VALUE);
     try (var prober =
         new VipProber(
-            "127.0.0.1",
+            ip("127.0.0.1"),
             server.getLocalPort(),
             () -> new Viewpoint("cp-1", List.of()),
             threads,
@@ -79,7 +80,7 @@ class EndlessAnswerTest {
   }
 
   private Optional<String> read(Fetcher fetcher) {
-    return fetcher.text("127.0.0.1", server.getLocalPort(), "/status");
+    return fetcher.text(ip("127.0.0.1"), server.getLocalPort(), "/status");
   }
 
   private void answer(Supplier<String> part, Duration pause, int times) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
@@ -18,7 +19,7 @@ class FailoverHistoryTest {
 
   private static Transition move(
       String from, String to, long at, @Nullable Integer outage, String observer) {
-    return new Transition("192.0.2.100", from, to, T0.plusMillis(at), outage, 1, observer);
+    return new Transition(ip("192.0.2.100"), from, to, T0.plusMillis(at), outage, 1, observer);
   }
 
   private static @Nullable FailoverStatus merge(

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -62,14 +63,15 @@ class FetcherTest {
 
   @Test
   void errorPageIsNoAnswer() {
-    assertThat(fetcher.text("127.0.0.1", server.getAddress().getPort(), "/missing")).isEmpty();
+    assertThat(fetcher.text(ip("127.0.0.1"), server.getAddress().getPort(), "/missing")).isEmpty();
   }
 
   private void awaitPage() {
     int port = server.getAddress().getPort();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> fetcher.text("127.0.0.1", port, "/page").filter("grün"::equals).isPresent());
+        .until(
+            () -> fetcher.text(ip("127.0.0.1"), port, "/page").filter("grün"::equals).isPresent());
   }
 
   private HttpServer server(int port) throws IOException {

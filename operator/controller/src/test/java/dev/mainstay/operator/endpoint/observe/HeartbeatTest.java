@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
@@ -16,7 +17,7 @@ class HeartbeatTest {
   private static final NodeReport REPORT =
       new NodeReport(
           "cp-1",
-          List.of(new NodeReport.Vrrp("192.0.2.100", "eth0", "MASTER", null, true)),
+          List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "MASTER", null, true)),
           null,
           Map.of(),
           List.of(),
@@ -74,7 +75,7 @@ class HeartbeatTest {
         new EndpointView(Map.of(), Map.of("cp-1", after("a0 a1 a2 a3 a4 a5 a6 a7")), List.of());
 
     // Then
-    assertThat(heard.holders(T0.plusSeconds(6)).claims()).containsKey("192.0.2.100");
+    assertThat(heard.holders(T0.plusSeconds(6)).claims()).containsKey(ip("192.0.2.100"));
     assertThat(silent.holders(T0.plusSeconds(7))).isEqualTo(HolderSight.NOTHING);
   }
 

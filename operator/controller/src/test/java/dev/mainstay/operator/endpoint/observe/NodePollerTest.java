@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +53,12 @@ class NodePollerTest {
 
   private NodePoller poller() {
     return new NodePoller(
-        "cp-1", "127.0.0.1", server.getAddress().getPort(), fetcher, Clock.systemUTC(), () -> {});
+        "cp-1",
+        ip("127.0.0.1"),
+        server.getAddress().getPort(),
+        fetcher,
+        Clock.systemUTC(),
+        () -> {});
   }
 
   private static void await(NodePoller poller, Predicate<NodeSight> expected)
@@ -100,7 +106,7 @@ class NodePollerTest {
     // When
     NodeReport.Answer answer =
         fetcher
-            .text("127.0.0.1", server.getAddress().getPort(), "/status")
+            .text(ip("127.0.0.1"), server.getAddress().getPort(), "/status")
             .flatMap(text -> fetcher.parsed(text, NodeReport.Answer.class))
             .orElseThrow();
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -31,7 +32,7 @@ class NodeSightTest {
     var report =
         new NodeReport(
             "a",
-            List.of(new NodeReport.Vrrp("192.0.2.100", "eth0", "BACKUP", null, false)),
+            List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "BACKUP", null, false)),
             null,
             Map.of("a", new NodeReport.LoadBalancer(true, 3, "", true, Map.of(), List.of())),
             List.of(),

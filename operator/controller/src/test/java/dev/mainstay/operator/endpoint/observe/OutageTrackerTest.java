@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.OutageTracker.Attempt;
@@ -18,7 +19,7 @@ class OutageTrackerTest {
    * because the process stands still.
    */
   private static List<Transition> fold(String attempts) {
-    var tracker = new OutageTracker("192.0.2.100", "c");
+    var tracker = new OutageTracker(ip("192.0.2.100"), "c");
     List<Transition> seen = new ArrayList<>();
     for (int i = 0; i < attempts.length(); i++) {
       if (attempts.charAt(i) == '_' || attempts.charAt(i) == 'z') {
@@ -52,7 +53,7 @@ class OutageTrackerTest {
       String attempts, String from, String to, long at, int outage, int failed) {
     assertThat(fold(attempts))
         .containsExactly(
-            new Transition("192.0.2.100", from, to, START.plusMillis(at), outage, failed, "c"));
+            new Transition(ip("192.0.2.100"), from, to, START.plusMillis(at), outage, failed, "c"));
   }
 
   @ParameterizedTest

@@ -1,11 +1,14 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +39,7 @@ class PeerTransitionsTest {
         "heard": ["cp-1", "cp-3"]}}}
       """;
 
-  private static final List<String> PEER = List.of("127.0.0.1");
+  private static final List<IpAddress> PEER = ips("127.0.0.1");
 
   private final List<String> tokens = new CopyOnWriteArrayList<>();
   private final List<Runnable> questions = new ArrayList<>();
@@ -90,9 +93,9 @@ class PeerTransitionsTest {
             Map.of(
                 "cp-2",
                 new HolderSight(
-                    Map.of("192.0.2.100", "cp-1"),
-                    Map.of("192.0.2.100", Set.of("cp-3")),
-                    Map.of("192.0.2.100", Set.of("cp-1", "cp-3")),
+                    Map.of(ip("192.0.2.100"), "cp-1"),
+                    Map.of(ip("192.0.2.100"), Set.of("cp-3")),
+                    Map.of(ip("192.0.2.100"), Set.of("cp-1", "cp-3")),
                     Set.of("cp-1", "cp-3"))));
     assertThat(late).isEmpty();
     assertThat(silent).isEmpty();
@@ -148,7 +151,7 @@ class PeerTransitionsTest {
   @Test
   void replicaDoesNotAskItself() {
     // When
-    peers(questions::add).refresh(List.of("127.0.0.2"));
+    peers(questions::add).refresh(ips("127.0.0.2"));
 
     // Then
     assertThat(questions).isEmpty();
@@ -160,7 +163,7 @@ class PeerTransitionsTest {
         new Fetcher(new ObjectMapper().registerModule(new JavaTimeModule()), () -> "t", () -> 0),
         Clock.fixed(NOW, ZoneOffset.UTC),
         threads,
-        InetSocketAddress.createUnresolved("127.0.0.2", server.getAddress().getPort()),
+        ip("127.0.0.2").socket(server.getAddress().getPort()),
         changed::add);
   }
 }

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ final class SimulatedVip implements VipWatch.Line {
     holders.put(now, Optional.of("a"));
     watch =
         new VipWatch(
-            new OutageTracker("192.0.2.100", "c"),
+            new OutageTracker(ip("192.0.2.100"), "c"),
             () -> new Viewpoint("c", successors),
             this,
             now,

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
@@ -60,6 +61,6 @@ class SteadyInterfacesTest {
   }
 
   private static List<Nic> nics(String... addresses) {
-    return List.of(new Nic("eth0", null, List.of(addresses)));
+    return List.of(new Nic("eth0", null, prefixes(addresses)));
   }
 }

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
 import dev.mainstay.operator.endpoint.plan.Allocation.Wishes;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,21 +20,21 @@ import org.junit.jupiter.api.Test;
 
 class AllocationTest {
   private static final Allocation EMPTY = new Allocation(0, Map.of());
-  private static final String VIP = "192.0.2.100";
-  private static final Placement PLACE = new Placement("eth0", "192.0.2.11");
+  private static final IpAddress VIP = ip("192.0.2.100");
+  private static final Placement PLACE = new Placement("eth0", ip("192.0.2.11"));
   private static final Wishes NONE = new Wishes(Map.of(), 51);
 
   private static Wishes preferring(String node) {
     return new Wishes(Map.of(VIP, node), 51);
   }
 
-  private static Map<String, Integer> priorities(Allocation allocation, String address) {
+  private static Map<String, Integer> priorities(Allocation allocation, IpAddress address) {
     Map<String, Integer> priorities = new TreeMap<>();
     allocation.instances().get(address).seats().forEach((n, s) -> priorities.put(n, s.priority()));
     return priorities;
   }
 
-  private static Map<String, Map<String, Placement>> wanted(String... nodes) {
+  private static Map<IpAddress, Map<String, Placement>> wanted(String... nodes) {
     Map<String, Placement> places = new TreeMap<>();
     for (String node : nodes) {
       places.put(node, PLACE);
@@ -49,9 +51,9 @@ class AllocationTest {
     assertThat(given.instances().get(VIP).seats())
         .containsExactlyInAnyOrderEntriesOf(
             Map.of(
-                "cp-1", new Seat(254, "eth0", "192.0.2.11"),
-                "cp-2", new Seat(170, "eth0", "192.0.2.11"),
-                "cp-3", new Seat(85, "eth0", "192.0.2.11")));
+                "cp-1", new Seat(254, "eth0", ip("192.0.2.11")),
+                "cp-2", new Seat(170, "eth0", ip("192.0.2.11")),
+                "cp-3", new Seat(85, "eth0", ip("192.0.2.11"))));
   }
 
   @Test
@@ -113,33 +115,36 @@ class AllocationTest {
   @Test
   void routerIdsStartAtTheWishedOneInOrderOfTheSpec() {
     // Given
-    Map<String, Map<String, Placement>> wanted = new LinkedHashMap<>();
-    wanted.put("192.0.2.200", Map.of("cp-1", PLACE));
-    wanted.put("192.0.2.100", Map.of("cp-1", PLACE));
+    Map<IpAddress, Map<String, Placement>> wanted = new LinkedHashMap<>();
+    wanted.put(ip("192.0.2.200"), Map.of("cp-1", PLACE));
+    wanted.put(ip("192.0.2.100"), Map.of("cp-1", PLACE));
 
     // When
     Allocation given = EMPTY.extend(wanted, List.of(), List.of(), new Wishes(Map.of(), 255));
 
     // Then
-    assertThat(given.instances().get("192.0.2.200").routerId()).isEqualTo(255);
-    assertThat(given.instances().get("192.0.2.100").routerId()).isEqualTo(1);
+    assertThat(given.instances().get(ip("192.0.2.200")).routerId()).isEqualTo(255);
+    assertThat(given.instances().get(ip("192.0.2.100")).routerId()).isEqualTo(1);
   }
 
   @Test
   void eachAddressHasItsOwnPreferredNode() {
     // Given
     Map<String, Placement> places = Map.of("cp-1", PLACE, "cp-2", PLACE, "cp-3", PLACE);
-    var wishes = new Wishes(Map.of("192.0.2.100", "cp-1", "192.0.2.101", "cp-2"), 51);
+    var wishes = new Wishes(Map.of(ip("192.0.2.100"), "cp-1", ip("192.0.2.101"), "cp-2"), 51);
 
     // When
     Allocation given =
         EMPTY.extend(
-            Map.of("192.0.2.100", places, "192.0.2.101", places), List.of(), List.of(), wishes);
+            Map.of(ip("192.0.2.100"), places, ip("192.0.2.101"), places),
+            List.of(),
+            List.of(),
+            wishes);
 
     // Then
-    assertThat(priorities(given, "192.0.2.100"))
+    assertThat(priorities(given, ip("192.0.2.100")))
         .isEqualTo(Map.of("cp-1", 254, "cp-2", 170, "cp-3", 85));
-    assertThat(priorities(given, "192.0.2.101"))
+    assertThat(priorities(given, ip("192.0.2.101")))
         .isEqualTo(Map.of("cp-1", 170, "cp-2", 254, "cp-3", 85));
   }
 

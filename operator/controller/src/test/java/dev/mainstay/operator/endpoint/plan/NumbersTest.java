@@ -1,8 +1,10 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.plan.Allocation.Instance;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NumbersTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Leftovers NONE = new Leftovers("mainstay-system", Map.of());
   private static final Map<Integer, String> ALL_FREE = Map.of(9450, "");
 
@@ -77,7 +79,7 @@ class NumbersTest {
         switch (has) {
           case "nothing" -> null;
           case "all" -> allocation(1, VIP);
-          default -> allocation(1, "192.0.2.99");
+          default -> allocation(1, ip("192.0.2.99"));
         };
     Numbers numbers = numbers(own, "0", damaged ? Map.of("b", "it is damaged") : Map.of(), NONE);
 
@@ -140,11 +142,11 @@ class NumbersTest {
     slots
         .chars()
         .map(c -> c - '0')
-        .forEach(slot -> given.put("e" + slot, allocation(slot, "192.0.2." + slot)));
+        .forEach(slot -> given.put("e" + slot, allocation(slot, ip("192.0.2." + slot))));
     return given;
   }
 
-  private static Allocation allocation(int slot, String address) {
+  private static Allocation allocation(int slot, IpAddress address) {
     return new Allocation(slot, Map.of(address, new Instance(51 + slot, Map.of())));
   }
 }

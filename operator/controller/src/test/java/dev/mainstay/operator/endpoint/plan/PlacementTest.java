@@ -1,10 +1,12 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.AgentFacts;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.Nic;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -37,15 +39,15 @@ class PlacementTest {
           no such interface            | 10.1.0.100    | eth9  | eth0 10.1.0.11/24                                           |
           """)
   void sourceBelongsToInterfaceOfVirtualIp(
-      String name, String address, String named, String interfaces, String place) {
+      String name, IpAddress address, String named, String interfaces, String place) {
     // Given
     List<Nic> nics = Arrays.stream(interfaces.split("; ")).map(PlacementTest::nic).toList();
     var node =
-        new NodeFacts("cp-1", "10.1.0.11", false, Optional.of(new AgentFacts(nics, List.of())));
+        new NodeFacts("cp-1", ip("10.1.0.11"), false, Optional.of(new AgentFacts(nics, List.of())));
 
     // When
     Optional<Placement> found =
-        Placement.of(node, new VirtualIP(address, named, null), List.of(address));
+        Placement.of(node, new VirtualAddress(0, address, named, null), List.of(address));
 
     // Then
     assertThat(found.map(p -> p.iface() + " " + p.source())).isEqualTo(Optional.ofNullable(place));
@@ -53,6 +55,6 @@ class PlacementTest {
 
   private static Nic nic(String text) {
     String[] words = text.split(" ");
-    return new Nic(words[0], List.of(words).subList(1, words.length));
+    return new Nic(words[0], IpPrefix.parseAll(List.of(words)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -7,6 +8,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.status.Line;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the resource says about addresses that all nodes announce by BGP. */
 class AnnouncementTest {
-  private static final String ADDRESS = "203.0.113.5";
+  private static final IpAddress ADDRESS = ip("203.0.113.5");
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -94,7 +96,7 @@ class AnnouncementTest {
       i++;
       String node = "cp-" + i;
       builder
-          .node(node, "192.0.2.1" + i, false)
+          .node(node, ip("192.0.2.1" + i), false)
           .report(
               node,
               new NodeReport(

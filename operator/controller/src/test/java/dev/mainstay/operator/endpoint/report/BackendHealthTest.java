@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -67,9 +68,10 @@ class BackendHealthTest {
   private static Line health(NodeReport report) {
     var spec = Specs.with("");
     var seen = new SnapshotBuilder(spec);
-    NODES.forEach(node -> seen.node(node, "192.0.2.1", false));
+    NODES.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
     seen.report("cp-1", report);
-    List<Backend> backends = NODES.stream().map(n -> new Backend(n, "192.0.2.1", 6443)).toList();
+    List<Backend> backends =
+        NODES.stream().map(n -> new Backend(n, ip("192.0.2.1"), 6443)).toList();
     var plan = new EndpointPlan("main", spec, 0, backends, List.of(), new Allocation(0, Map.of()));
     return BackendHealth.of(seen.build(), plan);
   }

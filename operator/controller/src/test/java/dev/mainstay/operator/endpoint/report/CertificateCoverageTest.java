@@ -1,7 +1,9 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -13,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CertificateCoverageTest {
-  private static final List<String> VIPS = List.of("192.0.2.100", "192.0.2.101");
+  private static final List<IpAddress> VIPS = ips("192.0.2.100", "192.0.2.101");
   private static final Set<String> NODES = Set.of("cp-1", "cp-2");
 
   @Test
@@ -75,7 +77,7 @@ class CertificateCoverageTest {
         .isEqualTo(Truth.UNKNOWN);
   }
 
-  private static Set<String> names(String... addresses) {
-    return Set.of(addresses);
+  private static Set<IpAddress> names(String... addresses) {
+    return Set.copyOf(ips(addresses));
   }
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.endpoint.report.ObservedCluster.condition;
 import static dev.mainstay.operator.endpoint.report.ObservedCluster.truths;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -42,7 +43,7 @@ class ClaimsTest {
     var agents = new SnapshotBuilder(Specs.with(""));
     for (String node : List.of("cp-1", "cp-2", "cp-3")) {
       agents
-          .node(node, "192.0.2.1", false)
+          .node(node, ip("192.0.2.1"), false)
           .report(node, new NodeReport(node, null, null, null, null, null, false, null));
     }
     var seen = agents.build();

@@ -1,8 +1,11 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.List;
@@ -13,9 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterUseTest {
-  private static final Map<String, Set<String>> DNS =
-      Map.of("cp.example.com", Set.of("192.0.2.100"), "old.example.com", Set.of("192.0.2.11"));
-  private static final List<String> ADDRESSES = List.of("192.0.2.100");
+  private static final Map<String, Set<IpAddress>> DNS =
+      Map.of(
+          "cp.example.com", Set.of(ip("192.0.2.100")), "old.example.com", Set.of(ip("192.0.2.11")));
+  private static final List<IpAddress> ADDRESSES = ips("192.0.2.100");
 
   @ParameterizedTest
   @CsvSource({
@@ -75,7 +79,7 @@ class ClusterUseTest {
   void onlyKubeadmEndpointStaysAfterRemoval(String configMap, String server, boolean kept) {
     assertThat(
             ClusterUse.named(
-                Set.of("192.0.2.100"), List.of(new NamedServer(configMap, server)), DNS))
-        .isEqualTo(kept ? Set.of("192.0.2.100") : Set.of());
+                Set.of(ip("192.0.2.100")), List.of(new NamedServer(configMap, server)), DNS))
+        .isEqualTo(kept ? Set.of(ip("192.0.2.100")) : Set.of());
   }
 }

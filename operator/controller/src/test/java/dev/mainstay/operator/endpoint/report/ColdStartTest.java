@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Line;
 import java.util.List;
@@ -14,9 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ColdStartTest {
-  private static final String VIP = "192.0.2.100";
-  private static final Map<String, Set<String>> NAMES =
-      Map.of("cp.lab", Set.of(VIP), "own.lab", Set.of("192.0.2.12"), "lb.lab", Set.of("192.0.2.9"));
+  private static final IpAddress VIP = ip("192.0.2.100");
+  private static final Map<String, Set<IpAddress>> NAMES =
+      Map.of(
+          "cp.lab",
+          Set.of(VIP),
+          "own.lab",
+          Set.of(ip("192.0.2.12")),
+          "lb.lab",
+          Set.of(ip("192.0.2.9")));
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -79,7 +87,7 @@ class ColdStartTest {
         new NodeReport("cp-1", List.of(), null, Map.of(), List.of(), List.of(), false, kubelet);
     var seen =
         new SnapshotBuilder(Specs.with("port: 6443"))
-            .node("cp-1", "192.0.2.11", false)
+            .node("cp-1", ip("192.0.2.11"), false)
             .report("cp-1", report)
             .written("cp-1", "# mainstay lifetime " + lifetime + "\n")
             .build();
@@ -92,7 +100,7 @@ class ColdStartTest {
     return ColdStart.of(
         List.of(VIP),
         8443,
-        Map.of("cp-1", "192.0.2.11", "cp-2", "192.0.2.12"),
+        Map.of("cp-1", IpAddress.parse("192.0.2.11"), "cp-2", IpAddress.parse("192.0.2.12")),
         Map.of("cp-1", "https://192.0.2.11:6443", "cp-2", server),
         NAMES);
   }

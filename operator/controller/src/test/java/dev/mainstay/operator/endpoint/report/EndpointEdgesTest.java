@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -122,7 +123,7 @@ class EndpointEdgesTest {
   void onlyPlannedMoveIsSwitchover(String from, String to, int seconds, boolean planned) {
     // Given
     var status = new SwitchoverStatus(null, run("2026-01-01T00:01:10Z"));
-    var move = new Transition("192.0.2.100", from, to, NOW.plusSeconds(seconds), 0, 0, "d");
+    var move = new Transition(ip("192.0.2.100"), from, to, NOW.plusSeconds(seconds), 0, 0, "d");
 
     // Then
     assertThat(MoveCause.switchover(status, move).isPresent()).isEqualTo(planned);
@@ -135,7 +136,7 @@ class EndpointEdgesTest {
   @Test
   void lateMoveIsNotPartOfOpenSwitchover() {
     var open = new SwitchoverStatus(null, run(null));
-    var move = new Transition("192.0.2.100", "a", "b", NOW.plusSeconds(66), 0, 0, "d");
+    var move = new Transition(ip("192.0.2.100"), "a", "b", NOW.plusSeconds(66), 0, 0, "d");
 
     assertThat(MoveCause.switchover(open, move)).isEmpty();
   }
@@ -158,7 +159,8 @@ class EndpointEdgesTest {
 
   private static boolean excused(
       @Nullable SwitchoverStatus status, String address, String other, int seconds) {
-    return MoveCause.excuses(status, Map.of(address, Set.of("a", other)), NOW.plusSeconds(seconds));
+    return MoveCause.excuses(
+        status, Map.of(ip(address), Set.of("a", other)), NOW.plusSeconds(seconds));
   }
 
   private static SwitchoverRun run(@Nullable String endedAt) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +62,7 @@ class EndpointMetricsTest {
       observer.watch(
           List.of(
               new EndpointTargets(
-                  "main", List.of("127.0.0.1"), port, port, Map.of(), Map.of(), 0)));
+                  "main", List.of(ip("127.0.0.1")), port, port, Map.of(), Map.of(), 0)));
 
       // Then
       Awaitility.await()
@@ -110,7 +111,7 @@ class EndpointMetricsTest {
       String name = "cp-" + (sights.size() + 1);
       String address = node.equals("o") ? "192.0.2.11" : "192.0.2.10";
       boolean present = !node.equals("-");
-      var vrrp = new NodeReport.Vrrp(address, "eth0", "MASTER", null, present);
+      var vrrp = new NodeReport.Vrrp(ip(address), "eth0", "MASTER", null, present);
       var report =
           new NodeReport(name, List.of(vrrp), null, Map.of(), List.of(), List.of(), false, null);
       int failures = node.equals("?") ? 1 : 0;
@@ -119,7 +120,7 @@ class EndpointMetricsTest {
 
     // When
     double seen =
-        EndpointMetrics.holders(new EndpointView(Map.of(), sights, List.of()), "192.0.2.10");
+        EndpointMetrics.holders(new EndpointView(Map.of(), sights, List.of()), ip("192.0.2.10"));
 
     // Then
     assertThat(seen).isEqualTo(Double.valueOf(holders)); // boxed: NaN equals NaN

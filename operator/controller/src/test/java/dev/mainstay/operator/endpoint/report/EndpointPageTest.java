@@ -1,9 +1,12 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -24,8 +27,8 @@ import org.junit.jupiter.api.Test;
  */
 class EndpointPageTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:14:15.926Z");
-  private static final String VIP = "192.0.2.100";
-  private static final String SECOND = "192.0.2.101";
+  private static final IpAddress VIP = ip("192.0.2.100");
+  private static final IpAddress SECOND = ip("192.0.2.101");
 
   @Test
   void pageShowsHoldersAndProblems() throws IOException {
@@ -81,7 +84,7 @@ class EndpointPageTest {
     golden.expectNoOtherFiles();
   }
 
-  private static EndpointView view(Map<String, AddressView> addresses, List<NodeSight> nodes) {
+  private static EndpointView view(Map<IpAddress, AddressView> addresses, List<NodeSight> nodes) {
     return new EndpointView(addresses, sights(nodes.toArray(NodeSight[]::new)), List.of());
   }
 
@@ -102,7 +105,7 @@ class EndpointPageTest {
   }
 
   /** A healthy node whose kernel has these addresses. */
-  private static NodeSight node(String name, int apiServers, String... addresses) {
+  private static NodeSight node(String name, int apiServers, IpAddress... addresses) {
     List<Vrrp> vrrp =
         Stream.of(VIP, SECOND)
             .map(a -> vrrp(a, List.of(addresses).contains(a) ? "MASTER" : "BACKUP"))
@@ -124,7 +127,7 @@ class EndpointPageTest {
     return new NodeSight(name, null, null, 9);
   }
 
-  private static Vrrp vrrp(String address, String state) {
+  private static Vrrp vrrp(IpAddress address, String state) {
     return new Vrrp(address, "eth0", state, "2026-01-01T20:00:00.123Z", state.equals("MASTER"));
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +13,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -32,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultToleranceTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final String ADDRESS = "192.0.2.100";
+  private static final IpAddress ADDRESS = ip("192.0.2.100");
 
   /**
    * Each node is written as its VRRP state, the number of healthy load balancers and the number of
@@ -83,7 +85,7 @@ class FaultToleranceTest {
   @CsvSource({"cp-1, TRUE", "cp-2, FALSE", "cp-3, TRUE"})
   void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, Truth survives) {
     // Given
-    String second = "198.51.100.100";
+    IpAddress second = ip("198.51.100.100");
     Map<String, NodeSight> sights = new HashMap<>();
     sights.put("cp-1", sight("cp-1", "MASTER23"));
     sights.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
@@ -119,7 +121,7 @@ class FaultToleranceTest {
   @Test
   void addressThatNoNodeRunsKeepsNoNodeFromFailing() {
     // Given
-    String refused = "203.0.113.100";
+    IpAddress refused = ip("203.0.113.100");
     Map<String, NodeSight> sights = new HashMap<>();
     List.of("cp-1", "cp-2", "cp-3").forEach(node -> sights.put(node, sight(node, "BACKUP23")));
 
@@ -156,22 +158,22 @@ class FaultToleranceTest {
   }
 
   private static EndpointTargets targets(String endpoint, String... nodes) {
-    Map<String, String> addresses = new HashMap<>();
-    Stream.of(nodes).forEach(node -> addresses.put(node, "127.0.0.1"));
+    Map<String, IpAddress> addresses = new HashMap<>();
+    Stream.of(nodes).forEach(node -> addresses.put(node, ip("127.0.0.1")));
     return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0);
   }
 
-  private static EndpointView view(Map<String, NodeSight> sights, String... addresses) {
-    Map<String, AddressView> seen = new HashMap<>();
+  private static EndpointView view(Map<String, NodeSight> sights, IpAddress... addresses) {
+    Map<IpAddress, AddressView> seen = new HashMap<>();
     Stream.of(addresses).forEach(a -> seen.put(a, new AddressView(null, false, null, null)));
     return new EndpointView(seen, sights, List.of());
   }
 
-  private static Snapshot snapshot(Map<String, NodeSight> sights, String... addresses) {
+  private static Snapshot snapshot(Map<String, NodeSight> sights, IpAddress... addresses) {
     String virtualIps =
         Stream.of(addresses).map("{address: %s}"::formatted).collect(Collectors.joining(", "));
     var builder = new SnapshotBuilder(Specs.of("virtualIPs: [" + virtualIps + "]"));
-    sights.forEach((node, sight) -> builder.node(node, "192.0.2.1", false).sight(sight));
+    sights.forEach((node, sight) -> builder.node(node, ip("192.0.2.1"), false).sight(sight));
     return builder.build();
   }
 
@@ -179,7 +181,7 @@ class FaultToleranceTest {
     return sight(node, text, ADDRESS);
   }
 
-  private static NodeSight sight(String node, String text, String... addresses) {
+  private static NodeSight sight(String node, String text, IpAddress... addresses) {
     if (text.equals("silent")) {
       return new NodeSight(node, null, null, 9);
     }

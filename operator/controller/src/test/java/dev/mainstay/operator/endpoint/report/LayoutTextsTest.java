@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -32,7 +33,7 @@ class LayoutTextsTest {
   @CsvSource({"K3S, TRUE", "RKE2, TRUE", "KUBEADM, UNKNOWN", "OTHER, UNKNOWN"})
   void coldStartNeedsNoKubeletConfOnK3sAndRke2(Layout layout, Truth truth) {
     // When
-    Snapshot seen = cluster.layout(layout).node("cp-1", "192.0.2.11", false).build();
+    Snapshot seen = cluster.layout(layout).node("cp-1", ip("192.0.2.11"), false).build();
 
     // Then
     assertThat(ColdStart.of(seen).truth()).isEqualTo(truth);
@@ -47,7 +48,8 @@ class LayoutTextsTest {
   void kubeletThatTookTheAddressIsCorrectedInTheDistributionsFile(Layout layout, String place) {
     // Given
     String address = Specs.with("").addresses().getFirst();
-    Snapshot seen = cluster.layout(layout).node("cp-1", address, false).served(address).build();
+    Snapshot seen =
+        cluster.layout(layout).node("cp-1", ip(address), false).served(ip(address)).build();
 
     // When
     String refusal = AddressConflicts.noKubeletTookOurs(seen).toString();

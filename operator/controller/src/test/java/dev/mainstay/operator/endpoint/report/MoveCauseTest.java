@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
@@ -11,6 +12,7 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MoveCauseTest {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Instant NOW = Instant.parse("2026-01-01T00:01:00Z");
 
   /**
@@ -73,9 +75,9 @@ class MoveCauseTest {
   private static EndpointPlan plan(boolean preempt) {
     var candidates =
         List.of(
-            new Candidate("cp-1", "eth0", "192.0.2.11", 254, preempt),
-            new Candidate("cp-2", "eth0", "192.0.2.12", 170, preempt),
-            new Candidate("cp-3", "eth0", "192.0.2.13", 85, preempt));
+            new Candidate("cp-1", "eth0", ip("192.0.2.11"), 254, preempt),
+            new Candidate("cp-2", "eth0", ip("192.0.2.12"), 170, preempt),
+            new Candidate("cp-3", "eth0", ip("192.0.2.13"), 85, preempt));
     return new EndpointPlan(
         "main",
         Specs.with("failover: {preempt: %s}".formatted(preempt)),

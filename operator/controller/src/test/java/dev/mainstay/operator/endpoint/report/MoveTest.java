@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -8,6 +9,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MoveTest {
   private static final Instant AT = Instant.parse("2026-01-02T03:14:15Z");
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
 
   @Test
   void resourceGivesOutageAndCauseOfMoveThatItKnows() {
@@ -88,7 +90,7 @@ class MoveTest {
 
   @Test
   void withBgpNoNodeTakesOver() {
-    assertThat(Move.timeline(List.of(failover(AT.toString())), List.of(), Set.of(VIP)))
+    assertThat(Move.timeline(List.of(failover(AT.toString())), List.of(), Set.of(VIP.toString())))
         .extracting(Move::nodes)
         .containsExactly("cp-1 withdrew");
   }
@@ -111,6 +113,7 @@ class MoveTest {
   }
 
   private static Failover failover(String at) {
-    return new Failover(VIP, "cp-1", "cp-2", at, 140, "140ms", Kind.Failover, "NodeSilent", null);
+    return new Failover(
+        VIP.toString(), "cp-1", "cp-2", at, 140, "140ms", Kind.Failover, "NodeSilent", null);
   }
 }

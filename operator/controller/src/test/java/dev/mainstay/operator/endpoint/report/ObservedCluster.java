@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
@@ -19,6 +21,7 @@ import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Observations of the nodes cp-1 to cp-n. All nodes are healthy unless a test changes that. */
 final class ObservedCluster {
-  private static final String VIP = "192.0.2.100";
+  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Instant NOW = SnapshotBuilder.NOW;
   private static final String LB = "haproxy.cfg";
   private static final String LB_HASH = ConfigHash.of(LB);
@@ -207,16 +210,16 @@ final class ObservedCluster {
     List<Backend> backends = new ArrayList<>();
     List<Candidate> candidates = new ArrayList<>();
     Map<String, String> keepalived = new HashMap<>();
-    Map<String, Set<String>> certificates = new HashMap<>();
+    Map<String, Set<IpAddress>> certificates = new HashMap<>();
     sights.forEach(
         (node, sight) -> {
           String address = "192.0.2.1" + node.charAt(3);
-          snapshot.node(node, address, false).sight(sight);
-          backends.add(new Backend(node, address, 6443));
-          candidates.add(new Candidate(node, "eth0", address, 254 - candidates.size(), false));
+          snapshot.node(node, ip(address), false).sight(sight);
+          backends.add(new Backend(node, ip(address), 6443));
+          candidates.add(new Candidate(node, "eth0", ip(address), 254 - candidates.size(), false));
           keepalived.put(node, wanted);
           if (handshakes) {
-            certificates.put(node, Set.of(VIP, address));
+            certificates.put(node, Set.of(VIP, ip(address)));
           }
         });
     var instance = new EndpointPlan.Instance(VIP, 51, candidates);

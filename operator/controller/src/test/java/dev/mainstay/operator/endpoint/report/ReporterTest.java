@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
@@ -57,7 +58,7 @@ class ReporterTest {
             new FailoverStatus(0L, null, null, NOW.minusSeconds(3600).toString()),
             null,
             List.of());
-    var move = new Transition("192.0.2.100", "cp-1", "cp-2", NOW.minusSeconds(5), 0, 0, "cp-3");
+    var move = new Transition(ip("192.0.2.100"), "cp-1", "cp-2", NOW.minusSeconds(5), 0, 0, "cp-3");
     Snapshot seen = new SnapshotBuilder(Specs.with("")).status(before).moves(move).build();
 
     // When

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
@@ -21,6 +22,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,8 +38,8 @@ import java.util.TreeSet;
  * safety rule.
  */
 final class FakeCluster {
-  static final String VIP = "192.0.2.100";
-  static final String SECOND_VIP = "192.0.2.101";
+  static final IpAddress VIP = ip("192.0.2.100");
+  static final IpAddress SECOND_VIP = ip("192.0.2.101");
 
   final Map<Component, String> wanted = new TreeMap<>();
   final Map<Component, String> templates = new TreeMap<>();
@@ -191,8 +193,9 @@ final class FakeCluster {
         Map.of(Component.VIP, vrrp.keySet()));
   }
 
-  private Map<String, List<String>> owned() {
-    Map<String, List<String>> owned = new TreeMap<>(Map.of(VIP, owners, SECOND_VIP, secondOwners));
+  private Map<IpAddress, List<String>> owned() {
+    Map<IpAddress, List<String>> owned =
+        new TreeMap<>(Map.of(VIP, owners, SECOND_VIP, secondOwners));
     owned.values().removeIf(List::isEmpty);
     return owned;
   }

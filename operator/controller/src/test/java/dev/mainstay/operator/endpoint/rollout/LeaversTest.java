@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -36,7 +37,7 @@ class LeaversTest {
     // Given
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", "192.0.2.11", false)
+            .node("cp-1", ip("192.0.2.11"), false)
             .otherNode("cp-2", "192.0.2.12")
             .daemonSet(Component.VIP, NodeAgent.daemonSet(settings("cp-1", "cp-2", "cp-3")))
             .build();
@@ -57,7 +58,7 @@ class LeaversTest {
     List<NodeReport.Vrrp> addresses =
         agent.equals("has left")
             ? List.of()
-            : List.of(new NodeReport.Vrrp("192.0.2.100", "lo", "MASTER", null, true));
+            : List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "lo", "MASTER", null, true));
     return Optional.of(
             new NodeReport("cp-2", addresses, null, Map.of(), List.of(), List.of(), false, null))
         .filter(report -> !agent.equals("silent"));

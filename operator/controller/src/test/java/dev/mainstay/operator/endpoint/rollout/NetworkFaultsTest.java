@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import static dev.mainstay.operator.endpoint.rollout.NetworkedNodes.address;
 import static dev.mainstay.operator.endpoint.rollout.NetworkedNodes.kubeVip;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -70,7 +71,8 @@ class NetworkFaultsTest {
 
     // Then
     assertRollsOut(cluster);
-    assertThat(cluster.nodes.written.values()).noneMatch(text -> NodeHead.names(text, address(1)));
+    assertThat(cluster.nodes.written.values())
+        .noneMatch(text -> NodeHead.names(text, ip(address(1))));
   }
 
   @ParameterizedTest
@@ -102,7 +104,8 @@ class NetworkFaultsTest {
     assertThat(steps.subList(0, steps.indexOf(new Step.Apply(kubeVip(0)))))
         .as("steps before the first kube-vip")
         .last()
-        .matches(step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), address(1)));
+        .matches(
+            step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), ip(address(1))));
   }
 
   /** Node 1 has both Leases at first. */

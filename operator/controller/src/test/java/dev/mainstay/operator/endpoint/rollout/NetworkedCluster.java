@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import static dev.mainstay.operator.endpoint.rollout.NetworkedNodes.address;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -172,7 +173,7 @@ final class NetworkedCluster {
         Specs.of("provider: %s, virtualIPs: %s".formatted(provider, addresses));
     var seen = new SnapshotBuilder(spec).status(status).allocation(allocation);
     for (String node : nodes.names) {
-      seen.node(node, "10.0.0." + node, false).report(node, nodes.report(node, HAPROXY));
+      seen.node(node, ip("10.0.0." + node), false).report(node, nodes.report(node, HAPROXY));
     }
     nodes.written.forEach(seen::written);
     templates.forEach(
@@ -181,7 +182,7 @@ final class NetworkedCluster {
           nodes.pods.get(component).forEach((node, its) -> seen.pod(pod(component, node, its)));
           if (component.further()) {
             int network = component.network();
-            seen.lease(address(network), nodes.elected.getOrDefault(network, ""));
+            seen.lease(ip(address(network)), nodes.elected.getOrDefault(network, ""));
           }
         });
     return seen.build();

@@ -1,5 +1,8 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
+
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -65,7 +68,7 @@ final class NetworkedNodes {
 
   /** It waits until kube-vip has ended. */
   boolean runsKeepalived(String node, int network) {
-    return NodeHead.runsVrrp(written.getOrDefault(node, ""), address(network))
+    return NodeHead.runsVrrp(written.getOrDefault(node, ""), ip(address(network)))
         && !pods.containsKey(kubeVip(network));
   }
 
@@ -119,11 +122,11 @@ final class NetworkedNodes {
       boolean has = has(node, network);
       if (online && !justPlugged.contains(new Cable(node, network))) {
         String own = "10.0.%d.%s/24".formatted(network, node);
-        nics.add(new NodeReport.Nic("eth" + network, null, List.of(own)));
+        nics.add(new NodeReport.Nic("eth" + network, null, prefixes(own)));
       }
-      if (NodeHead.names(text, address(network))) {
+      if (NodeHead.names(text, ip(address(network)))) {
         String state = !online || !competes(node, network) ? "FAULT" : has ? "MASTER" : "BACKUP";
-        vrrp.add(new NodeReport.Vrrp(address(network), "eth" + network, state, null, has));
+        vrrp.add(new NodeReport.Vrrp(ip(address(network)), "eth" + network, state, null, has));
       }
     }
     var twin =

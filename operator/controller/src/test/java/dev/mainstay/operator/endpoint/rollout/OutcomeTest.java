@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
@@ -32,9 +33,9 @@ class OutcomeTest {
     Instant since = down == null ? null : NOW.minusSeconds(down);
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", "192.0.2.1", false)
+            .node("cp-1", ip("192.0.2.1"), false)
             .sight(holder("cp-1", failures))
-            .answer("192.0.2.100", new AddressView("cp-1", down == null, NOW, since))
+            .answer(ip("192.0.2.100"), new AddressView("cp-1", down == null, NOW, since))
             .build();
 
     // Then
@@ -46,8 +47,8 @@ class OutcomeTest {
     // Given
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", "192.0.2.1", false)
-            .node("cp-2", "192.0.2.2", false)
+            .node("cp-1", ip("192.0.2.1"), false)
+            .node("cp-2", ip("192.0.2.2"), false)
             .sight(holder("cp-1", 0))
             .sight(holder("cp-2", 0))
             .build();
@@ -61,9 +62,9 @@ class OutcomeTest {
     // Given
     Snapshot seen =
         new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", "192.0.2.1", false)
+            .node("cp-1", ip("192.0.2.1"), false)
             .sight(holder("cp-1", 0))
-            .answer("192.0.2.100", new AddressView("cp-1", true, NOW.minusSeconds(3), null))
+            .answer(ip("192.0.2.100"), new AddressView("cp-1", true, NOW.minusSeconds(3), null))
             .build();
 
     // Then
@@ -71,7 +72,7 @@ class OutcomeTest {
   }
 
   private static NodeSight holder(String node, int failures) {
-    var vrrp = new NodeReport.Vrrp("192.0.2.100", "eth0", "MASTER", null, true);
+    var vrrp = new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "MASTER", null, true);
     var report =
         new NodeReport(node, List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
     return new NodeSight(node, report, NOW, failures);

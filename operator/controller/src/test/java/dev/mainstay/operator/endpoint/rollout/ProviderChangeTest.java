@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.plan.Component;
@@ -10,6 +11,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +35,7 @@ class ProviderChangeTest {
   private String wanted = LEASED;
   private Set<String> down = Set.of();
   private Set<String> holders = Set.of("a");
-  private Map<String, Set<String>> contested = Map.of();
+  private Map<IpAddress, Set<String>> contested = Map.of();
 
   /** Nodes whose load balancer has an old template. */
   private Set<String> outdated = Set.of();
@@ -126,7 +128,7 @@ class ProviderChangeTest {
     templates.put(KUBE_VIP, "new");
     wanted = WAITING;
     write(WAITING, LEASED, LEASED);
-    contested = Map.of("192.0.2.100", Set.of("a", "b"));
+    contested = Map.of(ip("192.0.2.100"), Set.of("a", "b"));
 
     // Then
     assertThat(next()).isEqualTo(new EndPredecessor(Set.of(KUBE_VIP)));

@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +62,7 @@ class RolloutTest {
             new Apply(Component.VIP),
             new ReplacePod(Component.VIP, "b", "vip-b"),
             new ReplacePod(Component.VIP, "c", "vip-c"));
-    List<String> addresses = List.of(FakeCluster.VIP);
+    List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps.subList(11, steps.size()))
         .containsExactly(
             new WriteVrrp("a", SwitchoverText.giving(cluster.text("a"), addresses)),
@@ -117,7 +118,7 @@ class RolloutTest {
             Stop.class,
             s -> {
               assertThat(s.reason()).isEqualTo(EndpointReason.SWITCHOVER_FAILED);
-              assertThat(s.message()).contains("main", FakeCluster.VIP, "b within 60 s");
+              assertThat(s.message()).contains("main", FakeCluster.VIP.toString(), "b within 60 s");
             });
     assertThat(cluster.pods.get("a").get(Component.VIP).template()).isEqualTo("v1");
   }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,7 +19,7 @@ class SwitchoverTextTest {
     String text = read("three-nodes/cp-3.conf");
 
     // When
-    String taking = SwitchoverText.taking(text, List.of("192.0.2.100"));
+    String taking = SwitchoverText.taking(text, ips("192.0.2.100"));
 
     // Then
     assertThat(taking)
@@ -33,7 +34,7 @@ class SwitchoverTextTest {
                     """));
     assertThat(SwitchoverText.takes(taking)).isTrue();
     assertThat(SwitchoverText.takes(text)).isFalse();
-    assertThat(SwitchoverText.taking(taking, List.of("192.0.2.100"))).isEqualTo(taking);
+    assertThat(SwitchoverText.taking(taking, ips("192.0.2.100"))).isEqualTo(taking);
     assertThat(SwitchoverText.settled(taking)).isEqualTo(text);
     assertThat(SwitchoverText.settled(text)).isEqualTo(text);
   }
@@ -44,7 +45,7 @@ class SwitchoverTextTest {
     String text = read("three-nodes/cp-3.conf").replace("    nopreempt\n", "    preempt_delay 5\n");
 
     // When
-    String taking = SwitchoverText.taking(text, List.of("192.0.2.100"));
+    String taking = SwitchoverText.taking(text, ips("192.0.2.100"));
 
     // Then
     assertThat(taking).contains("    # preempt_delay 5\n");
@@ -58,14 +59,14 @@ class SwitchoverTextTest {
     String second = read("three-nodes/cp-2.conf");
 
     // When
-    String giving = SwitchoverText.giving(top, List.of("192.0.2.100"));
+    String giving = SwitchoverText.giving(top, ips("192.0.2.100"));
 
     // Then
     assertThat(giving)
         .isEqualTo(top.replace("    priority 254\n", "    # priority 254\n    priority 253\n"));
     assertThat(SwitchoverText.settled(giving)).isEqualTo(top);
-    assertThat(SwitchoverText.giving(giving, List.of("192.0.2.100"))).isEqualTo(giving);
-    assertThat(SwitchoverText.giving(second, List.of("192.0.2.100"))).isEqualTo(second);
+    assertThat(SwitchoverText.giving(giving, ips("192.0.2.100"))).isEqualTo(giving);
+    assertThat(SwitchoverText.giving(second, ips("192.0.2.100"))).isEqualTo(second);
   }
 
   @Test
@@ -80,7 +81,7 @@ class SwitchoverTextTest {
     assertThat(instances).hasSize(2);
 
     // When
-    String taking = SwitchoverText.taking(text, List.of(instances.getFirst()));
+    String taking = SwitchoverText.taking(text, ips(instances.getFirst()));
 
     // Then
     int second = taking.indexOf("vrrp_instance " + instances.getLast());

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import static dev.mainstay.operator.endpoint.rollout.RolloutTest.formed;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
@@ -16,6 +17,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Decision;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ class SwitchoversTest {
     List<Step> steps = cluster.run();
 
     // Then
-    List<String> addresses = List.of(FakeCluster.VIP);
+    List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps)
         .containsExactly(
             new WriteVrrp("a", SwitchoverText.giving(cluster.text("a"), addresses)),
@@ -188,7 +190,7 @@ class SwitchoversTest {
         new SwitchoverRun(
             "b",
             List.of("a"),
-            List.of(FakeCluster.VIP),
+            List.of(FakeCluster.VIP.toString()),
             "Requested",
             NOW.toString(),
             null,
@@ -303,7 +305,7 @@ class SwitchoversTest {
     }
 
     // Then
-    List<String> addresses = List.of(FakeCluster.VIP);
+    List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps.getFirst()).isEqualTo(new HandOver("a", Cause.CORDONED));
     assertThat(steps.stream().filter(s -> s instanceof WriteVrrp))
         .containsExactly(
@@ -355,7 +357,7 @@ class SwitchoversTest {
                 Optional.empty(),
                 null,
                 Optional.of(new HandOver("a", Step.Cause.ROLL_OUT)),
-                Map.of("192.0.2.100", Optional.of("a"), "192.0.2.101", Optional.of("b")),
+                Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b")),
                 nodes));
 
     // Then

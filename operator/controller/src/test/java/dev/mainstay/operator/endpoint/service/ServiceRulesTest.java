@@ -1,9 +1,12 @@
 package dev.mainstay.operator.endpoint.service;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.service.ServiceRules.Decision;
 import dev.mainstay.operator.endpoint.service.ServiceRules.History;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A slice is written as its destination and, after an @, the resource that its label names. */
 class ServiceRulesTest {
-  private static final List<String> SERVERS = List.of("192.0.2.11", "192.0.2.12");
-  private static final Destination VIP = new Destination(List.of("192.0.2.100"), 8443);
+  private static final List<IpAddress> SERVERS = ips("192.0.2.11", "192.0.2.12");
+  private static final Destination VIP = new Destination(List.of(ip("192.0.2.100")), 8443);
   private static final Map<String, Destination> PLACES =
       Map.of(
           "vip", VIP,
-          "oldVip", new Destination(List.of("192.0.2.99"), 8443),
+          "oldVip", new Destination(List.of(ip("192.0.2.99")), 8443),
           "servers", new Destination(SERVERS, 6443),
           "one", new Destination(SERVERS.subList(0, 1), 6443),
           "one:8443", new Destination(SERVERS.subList(0, 1), 8443),
@@ -158,7 +161,7 @@ class ServiceRulesTest {
   @Test
   void sliceOfIpv6AddressesIsLeftAlone() {
     // Given
-    var main = new Slice(new Destination(List.of("2001:db8::11"), 6443), null, false, false);
+    var main = new Slice(new Destination(ips("2001:db8::11"), 6443), null, false, false);
     var is = new ServiceObjects(main, Slice.MISSING, Optional.empty());
 
     // When

@@ -1,14 +1,15 @@
 package dev.mainstay.operator.endpoint.service;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,7 @@ class ServiceWishTest {
               Specs.of(
                   "virtualIPs: [{address: 192.0.2.101}, {address: 192.0.2.100}], port: 8443,"
                       + " kubernetesService: VirtualIP"))
-          .node("cp-1", "192.0.2.11", false)
+          .node("cp-1", ip("192.0.2.11"), false)
           .build();
 
   @Test
@@ -66,15 +67,15 @@ class ServiceWishTest {
           """)
   void podsGetTheApiServersThatWork(boolean secondReady, String down, String addresses) {
     // When
-    List<String> found =
+    List<IpAddress> found =
         ServiceWish.apiServers(List.of(node(1, true), node(2, secondReady)), List.of(down));
 
     // Then
-    assertThat(String.join(" ", found)).isEqualTo(addresses);
+    assertThat(IpAddress.join(" ", found)).isEqualTo(addresses);
   }
 
   private static Node node(int i, boolean ready) {
     return new Node(
-        "cp-" + i, Map.of(), Optional.of("192.0.2." + i), List.of(), List.of(), false, ready);
+        "cp-" + i, Map.of(), IpAddress.parse("192.0.2." + i), List.of(), List.of(), false, ready);
   }
 }

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.protocol.config;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
-import dev.mainstay.operator.protocol.net.AddressText;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,27 +85,27 @@ public final class ConfigWord {
     return new ConfigWord(tenths / 10 + "." + tenths % 10);
   }
 
-  public static ConfigWord address(InetAddress ip) {
-    return new ConfigWord(AddressText.of(ip));
+  public static ConfigWord address(IpAddress ip) {
+    return new ConfigWord(ip.toString());
   }
 
   /** One address with its full prefix length. */
-  public static ConfigWord host(InetAddress ip) {
-    return new ConfigWord(AddressText.of(ip) + "/" + 8 * ip.getAddress().length);
+  public static ConfigWord host(IpAddress ip) {
+    return new ConfigWord(ip.hostPrefix().toString());
   }
 
   /** Address and port for HAProxy. The port follows the last colon, also after an IPv6 address. */
-  public static ConfigWord addressAndPort(InetAddress ip, int port) {
-    return new ConfigWord(AddressText.of(ip) + ":" + port(port).text);
+  public static ConfigWord addressAndPort(IpAddress ip, int port) {
+    return new ConfigWord(ip + ":" + port(port).text);
   }
 
   /**
    * Label of a virtual IP, by which the agent finds addresses that were left behind. Empty for
    * IPv6, which has no labels, and if the name of the interface is too long for a label.
    */
-  public static ConfigWord label(InetAddress ip, String nic, PortSlot slot) {
+  public static ConfigWord label(IpAddress ip, String nic, PortSlot slot) {
     String label = networkInterface(nic).text + ":ms" + whole(slot.number()).text;
-    return ip.getAddress().length != 4 || label.length() > LONGEST_LABEL
+    return ip.family() == Family.IPV6 || label.length() > LONGEST_LABEL
         ? new ConfigWord("")
         : new ConfigWord("label " + label);
   }

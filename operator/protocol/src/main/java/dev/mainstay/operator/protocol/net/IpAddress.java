@@ -1,10 +1,15 @@
 package dev.mainstay.operator.protocol.net;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +61,17 @@ public final class IpAddress implements Comparable<IpAddress> {
     }
   }
 
+  /** The addresses among texts that may also be host names, or damaged. */
+  public static List<IpAddress> parseAll(Collection<String> texts) {
+    return texts.stream().flatMap(text -> parse(text).stream()).toList();
+  }
+
+  public static String join(String delimiter, Collection<IpAddress> addresses) {
+    return addresses.stream().map(IpAddress::toString).collect(Collectors.joining(delimiter));
+  }
+
   /** For a text that is known to be an address, for example because the schema has checked it. */
+  @JsonCreator
   public static IpAddress of(String text) {
     return parse(text)
         .orElseThrow(() -> new IllegalArgumentException("not an IP address: '" + text + "'"));
@@ -114,6 +129,7 @@ public final class IpAddress implements Comparable<IpAddress> {
   }
 
   /** The text of RFC 5952, section 4, which the kernel's tools print too. */
+  @JsonValue
   @Override
   public String toString() {
     return text;

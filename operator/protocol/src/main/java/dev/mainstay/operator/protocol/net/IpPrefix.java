@@ -1,6 +1,9 @@
 package dev.mainstay.operator.protocol.net;
 
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.math.BigInteger;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +29,11 @@ public record IpPrefix(IpAddress address, int length) {
         .map(address -> new IpPrefix(address, length));
   }
 
+  /** Leaves out the texts that are no prefixes. */
+  public static List<IpPrefix> parseAll(Collection<String> texts) {
+    return texts.stream().flatMap(text -> parse(text).stream()).toList();
+  }
+
   /** For a text that is known to be a prefix. */
   public static IpPrefix of(String text) {
     return parse(text)
@@ -35,6 +43,16 @@ public record IpPrefix(IpAddress address, int length) {
   /** False for an address of the other family. */
   public boolean contains(IpAddress other) {
     return other.family() == address.family() && network(other).equals(network(address));
+  }
+
+  /** Whether this is the network's or the broadcast address of an IPv4 subnet that has them. */
+  public boolean reserves(IpAddress other) {
+    int hostBits = address.family().bits() - length;
+    int ones = new BigInteger(1, other.bytes()).mod(BigInteger.TWO.pow(hostBits)).bitCount();
+    return other.family() == Family.IPV4
+        && hostBits > 1
+        && contains(other)
+        && (ones == 0 || ones == hostBits);
   }
 
   /** Whether the prefix has only one address. */

@@ -1,8 +1,11 @@
 package dev.mainstay.operator.protocol.report;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -33,8 +36,8 @@ public record NodeReport(
     List<Integer> listening,
     boolean speaksVrrp,
     @Nullable Kubelet kubelet,
-    Map<String, Integer> woken,
-    Map<String, List<String>> alsoAnswering,
+    Map<IpAddress, Integer> woken,
+    Map<IpAddress, List<String>> alsoAnswering,
     List<String> excluded) {
   public NodeReport {
     node = node == null ? "" : node;
@@ -86,17 +89,12 @@ public record NodeReport(
     public @Nullable String time() {
       return agent == null ? null : agent.time();
     }
-
-    /** The same report, written at another time. */
-    public Answer at(String time) {
-      return agent == null ? this : new Answer(slot, new Agent(agent.version(), time), report);
-    }
   }
 
   /** One VRRP instance; {@code present} says whether the kernel has the address. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Vrrp(
-      String address,
+      IpAddress address,
       @JsonProperty("interface") @Nullable String iface,
       String state,
       @Nullable String since,
@@ -153,14 +151,23 @@ public record NodeReport(
   }
 
   /**
-   * A network interface that is up, with its addresses in CIDR notation.
+   * A network interface that is up, with its addresses.
    *
    * @param mac its hardware address; null if it has none, or from an older agent
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Nic(String name, @Nullable String mac, List<String> addresses) {
+  public record Nic(String name, @Nullable String mac, List<IpPrefix> addresses) {
     public Nic {
-      addresses = addresses == null ? List.of() : List.copyOf(addresses);
+      addresses = List.copyOf(addresses);
+    }
+
+    /** One odd address on a node must not make its whole report unreadable. */
+    @JsonCreator
+    static Nic read(
+        @JsonProperty("name") String name,
+        @JsonProperty("mac") @Nullable String mac,
+        @JsonProperty("addresses") @Nullable List<String> addresses) {
+      return new Nic(name, mac, IpPrefix.parseAll(addresses == null ? List.of() : addresses));
     }
   }
 
@@ -168,11 +175,11 @@ public record NodeReport(
     return with(others, woken, alsoAnswering, excluded);
   }
 
-  public NodeReport withWoken(Map<String, Integer> counts) {
+  public NodeReport withWoken(Map<IpAddress, Integer> counts) {
     return with(interfaces, counts, alsoAnswering, excluded);
   }
 
-  public NodeReport withAlsoAnswering(Map<String, List<String>> machines) {
+  public NodeReport withAlsoAnswering(Map<IpAddress, List<String>> machines) {
     return with(interfaces, woken, machines, excluded);
   }
 
@@ -182,8 +189,8 @@ public record NodeReport(
 
   private NodeReport with(
       List<Nic> nics,
-      Map<String, Integer> counts,
-      Map<String, List<String>> machines,
+      Map<IpAddress, Integer> counts,
+      Map<IpAddress, List<String>> machines,
       List<String> nodes) {
     return new NodeReport(
         node,
@@ -200,7 +207,7 @@ public record NodeReport(
   }
 
   /** Virtual IPs on which clients reach this node. */
-  public List<String> held() {
+  public List<IpAddress> held() {
     return vrrp.stream()
         .filter(v -> v.present() && (!v.routed() || v.state().equals("MASTER")))
         .map(Vrrp::address)

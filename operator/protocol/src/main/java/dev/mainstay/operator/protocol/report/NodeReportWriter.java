@@ -111,8 +111,8 @@ public final class NodeReportWriter {
             });
         end(']');
       }
-      case String text -> text(text);
-      default -> out.append(value); // a number or a boolean
+      case Number _, Boolean _ -> out.append(value);
+      default -> text(value.toString());
     }
   }
 

@@ -13,7 +13,6 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
-import java.net.InetAddress;
 
 /**
  * The pages on the health port through which the node agent ends the connections to an API server.
@@ -42,7 +41,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
     return joined(
         name(backend.name()),
         word(" "),
-        address(InetAddress.ofLiteral(backend.address())),
+        address(backend.address()),
         word(" "),
         port(backend.port()),
         word("\\n"));
@@ -79,7 +78,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
             file.line(
                 word("server"),
                 name(backend.name()),
-                addressAndPort(InetAddress.ofLiteral(backend.address()), backend.port()));
+                addressAndPort(backend.address(), backend.port()));
           }
         },
         word("backend check"));

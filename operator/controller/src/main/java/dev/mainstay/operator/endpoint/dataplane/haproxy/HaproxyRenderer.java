@@ -17,7 +17,6 @@ import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.http.PortLimits;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -202,7 +201,7 @@ public final class HaproxyRenderer {
       file.line(
           word("server"),
           name(backend.name()),
-          addressAndPort(InetAddress.ofLiteral(backend.address()), backend.port()),
+          addressAndPort(backend.address(), backend.port()),
           word("tcp-ut 5s"));
     }
   }
