@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions of all resources and their age as metrics. They are read from the resources, so
@@ -39,63 +37,39 @@ final class ConditionMetrics {
   /** Called before each scrape. */
   void refresh(Collection<ControlPlaneEndpoint> endpoints, Collection<EtcdTopology> topologies) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    List<MultiGauge.Row<?>> checked = new ArrayList<>();
     for (ControlPlaneEndpoint endpoint : endpoints) {
-      add(rows, endpoint, endpoint.getStatus() == null ? null : endpoint.getStatus().conditions());
+      var status = Optional.ofNullable(endpoint.getStatus());
+      status.map(s -> s.conditions()).ifPresent(all -> addConditions(rows, endpoint, all));
+      status.map(s -> s.probe()).map(p -> p.time()).ifPresent(at -> addTime(checked, endpoint, at));
     }
     for (EtcdTopology topology : topologies) {
-      add(rows, topology, topology.getStatus() == null ? null : topology.getStatus().conditions());
+      var status = Optional.ofNullable(topology.getStatus());
+      status.map(s -> s.conditions()).ifPresent(all -> addConditions(rows, topology, all));
+      status.map(s -> s.probe()).map(p -> p.time()).ifPresent(at -> addTime(checked, topology, at));
     }
     conditions.register(rows, true);
-    times.register(
-        Stream.concat(
-                endpoints.stream()
-                    .flatMap(
-                        e ->
-                            time(
-                                e,
-                                Optional.ofNullable(e.getStatus())
-                                    .map(s -> s.probe())
-                                    .map(p -> p.time()))),
-                topologies.stream()
-                    .flatMap(
-                        t ->
-                            time(
-                                t,
-                                Optional.ofNullable(t.getStatus())
-                                    .map(s -> s.probe())
-                                    .map(p -> p.time()))))
-            .toList(),
-        true);
+    times.register(checked, true);
   }
 
   /** Every replica has it, because it matters most when none of them leads. */
-  private static Stream<MultiGauge.Row<?>> time(HasMetadata resource, Optional<String> time) {
-    Tags tags = Tags.of("kind", resource.getKind(), "name", resource.getMetadata().getName());
+  private static void addTime(List<MultiGauge.Row<?>> rows, HasMetadata resource, String time) {
     try {
-      return time.map(Instant::parse).stream()
-          .map(at -> MultiGauge.Row.of(tags, at.getEpochSecond()));
+      rows.add(MultiGauge.Row.of(tags(resource), Instant.parse(time).getEpochSecond()));
     } catch (DateTimeException e) {
-      return Stream.empty(); // somebody edited the status, and the leader replaces the time
+      // Somebody edited the status, and the leader replaces the time.
     }
   }
 
-  private static void add(
-      List<MultiGauge.Row<?>> rows, HasMetadata resource, @Nullable List<Condition> all) {
-    for (Condition condition : all == null ? List.<Condition>of() : all) {
-      rows.add(
-          MultiGauge.Row.of(
-              Tags.of(
-                  "kind",
-                  resource.getKind(),
-                  "name",
-                  resource.getMetadata().getName(),
-                  "type",
-                  condition.type(),
-                  "status",
-                  condition.status(),
-                  "reason",
-                  condition.reason()),
-              1));
+  private static void addConditions(
+      List<MultiGauge.Row<?>> rows, HasMetadata resource, List<Condition> all) {
+    for (Condition c : all) {
+      Tags tags = tags(resource).and("type", c.type(), "status", c.status(), "reason", c.reason());
+      rows.add(MultiGauge.Row.of(tags, 1));
     }
+  }
+
+  private static Tags tags(HasMetadata resource) {
+    return Tags.of("kind", resource.getKind(), "name", resource.getMetadata().getName());
   }
 }
