@@ -104,7 +104,7 @@ public record EtcdWatch(
 
   /** Whether both watch the same servers. Then one of the two resources is superfluous. */
   boolean sameServers(EtcdWatch other) {
-    boolean bothStacked = targets.endpoints().isEmpty() && other.targets.endpoints().isEmpty();
+    boolean bothStacked = targets.stacked() && other.targets.stacked();
     return bothStacked
         ? targets.clientPort() == other.targets.clientPort()
         : targets.endpoints().stream().anyMatch(other.targets.endpoints()::contains);

@@ -92,7 +92,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     this.pagePort = pagePort;
     this.exclusions = new Exclusions(nanos);
     this.unwatched = new StatusFactory(clock, nanos, staleAfter, addresses, observer);
-    this.noTopology = new PageReporter(Optional::empty, unwatched);
+    this.noTopology = new PageReporter(Optional::empty, unwatched, view -> Optional.empty());
   }
 
   /**
@@ -209,9 +209,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       recovery = next;
       memory.observed(seen, watch, next);
       Optional<Running> oldest =
-          running.values().stream()
-              .filter(r -> r.watch.targets().endpoints().isEmpty())
-              .findFirst();
+          running.values().stream().filter(r -> r.watch.targets().stacked()).findFirst();
       if (oldest.filter(this::equals).isPresent()) {
         RecoveryFile.of(observer, targets, seen.view(), next).ifPresent(memory::offer);
       }

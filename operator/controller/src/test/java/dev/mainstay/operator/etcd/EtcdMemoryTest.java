@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,9 +143,7 @@ class EtcdMemoryTest {
             .filter(h -> !h.isEmpty())
             .map(h -> URI.create("https://" + h + ":2379"))
             .toList();
-    var targets =
-        new EtcdTargets("main", 2379, List.of(), true, 1, endpoints, Map.of(), 0, false, false);
-    return new EtcdWatch(targets, "", 2, false, false, List.of());
+    return EtcdSamples.watch("main", endpoints, "");
   }
 
   private EtcdMemory kept() {

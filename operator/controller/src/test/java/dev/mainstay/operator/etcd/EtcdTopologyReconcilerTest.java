@@ -33,10 +33,13 @@ import org.junit.jupiter.api.Test;
 class EtcdTopologyReconcilerTest {
   private static final int ROUNDS_A_MINUTE = 30;
 
+  private final SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
+  private final SimulatedProber prober = new SimulatedProber(sim);
+  private final Replica replica = new Replica(prober);
+
   /** Without it, JOSDK loses a topology that is deleted and created again at once. */
   @Test
   void resyncReplacesLostEvents() {
-    var replica = new Replica(new SimulatedProber(SimulatedEtcd.withDown(3, 0)));
     var context = new EventSourceContext<>(null, null, null, EtcdTopology.class);
 
     assertThat(replica.reconciler.prepareEventSources(context))
@@ -46,7 +49,6 @@ class EtcdTopologyReconcilerTest {
   @Test
   void statusOfStableClusterIsWrittenOnceAMinute() {
     // Given
-    Replica replica = new Replica(new SimulatedProber(SimulatedEtcd.withDown(3, 0)));
     replica.rounds(20);
     int before = replica.writes;
 
@@ -60,8 +62,6 @@ class EtcdTopologyReconcilerTest {
   @Test
   void growingDatabaseCausesNoExtraWrites() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
-    Replica replica = new Replica(new SimulatedProber(sim));
     replica.rounds(20);
     int before = replica.writes;
 
@@ -81,9 +81,7 @@ class EtcdTopologyReconcilerTest {
   @Test
   void varyingLatencyCausesNoExtraWrites() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.performance = Pages.nominal(3);
-    Replica replica = new Replica(new SimulatedProber(sim));
     replica.rounds(20);
     int before = replica.writes;
 
@@ -100,13 +98,11 @@ class EtcdTopologyReconcilerTest {
   @Test
   void lostMemberIsWrittenOnceForEachConsequence() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
-    Replica replica = new Replica(prober);
     replica.rounds(20);
     int before = replica.writes;
 
     // When: the answer changes at once, the number after two rounds, the state after the hold time
-    prober.sim.set(2, Fate.DOWN);
+    sim.set(2, Fate.DOWN);
     replica.rounds(1);
     List<String> safe = replica.status().disruption().nodes();
     replica.rounds(1);
@@ -126,8 +122,6 @@ class EtcdTopologyReconcilerTest {
   @Test
   void changeIsRecordedOnceIfItsWriteConflicts() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
-    Replica replica = new Replica(prober);
     prober.rounds(10);
     replica.conflict = true;
 
@@ -145,8 +139,7 @@ class EtcdTopologyReconcilerTest {
   @Test
   void noEventsWhilePaused() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 1));
-    Replica replica = new Replica(prober);
+    sim.set(2, Fate.DOWN);
     replica.paused = true;
 
     // When
@@ -162,20 +155,18 @@ class EtcdTopologyReconcilerTest {
   @Test
   void historyGetsMissedChangesWithTheirTimesAfterApiOutage() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
-    Replica replica = new Replica(prober);
     replica.rounds(10);
     int written = replica.status().history().size();
 
     // When: the quorum is lost and restored while no API server answers
-    prober.sim.apiReachable = false;
-    prober.sim.set(1, Fate.DOWN).set(2, Fate.DOWN);
+    sim.apiReachable = false;
+    sim.set(1, Fate.DOWN).set(2, Fate.DOWN);
     Instant lost = prober.time.instant();
     prober.rounds(30);
-    prober.sim.set(1, Fate.UP).set(2, Fate.UP);
+    sim.set(1, Fate.UP).set(2, Fate.UP);
     Instant back = prober.time.instant();
     prober.rounds(10);
-    prober.sim.apiReachable = true;
+    sim.apiReachable = true;
     prober.rounds(100);
     replica.reconcile();
 
@@ -215,8 +206,6 @@ class EtcdTopologyReconcilerTest {
   @Test
   void frozenProberIsReportedAsUnknownAsSoonAsStale() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
-    Replica replica = new Replica(prober);
     replica.rounds(10);
 
     // When
@@ -293,8 +282,6 @@ class EtcdTopologyReconcilerTest {
   @Test
   void lostRedundancyOfAddressIsWritten() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
-    Replica replica = new Replica(prober);
     replica.rounds(10);
 
     // When

@@ -2,31 +2,26 @@ package dev.mainstay.operator.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
-import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.report.EtcdReport;
-import dev.mainstay.operator.status.AddressSurvival;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +44,7 @@ class EtcdWatchesTest {
     events = FakeEtcd.of(Mode.UP);
     TestTls.place(secrets, "ca", "client-ec", "client-ec");
     watches =
-        new EtcdWatches(
+        EtcdSamples.watches(
             watch -> {
               opened.incrementAndGet();
               return new GrpcEtcdClient(
@@ -57,16 +52,8 @@ class EtcdWatchesTest {
                       ? TlsFiles.ofHost(secrets)
                       : TlsFiles.ofSecret(secrets.resolve("none"), "ns", watch.secret()));
             },
-            MetricsDetour.NONE,
-            () -> true,
-            Clock.systemUTC(),
-            System::nanoTime,
-            Duration.ofMinutes(3),
-            "cp-1",
             registry,
-            AddressSurvival.NO_ADDRESS,
-            new EtcdMemory(secrets, new ObjectMapper(), save -> {}),
-            9430);
+            secrets);
   }
 
   @AfterEach
@@ -177,19 +164,10 @@ class EtcdWatchesTest {
 
   private static EtcdWatch watch(String name, FakeEtcd etcd, int members, String secret) {
     List<URI> urls = IntStream.rangeClosed(1, members).mapToObj(etcd::url).toList();
-    var targets = new EtcdTargets(name, 2379, List.of(), true, 0, urls, Map.of(), 0, false, false);
-    return new EtcdWatch(targets, secret, 1, false, false, List.of());
+    return EtcdSamples.watch(name, urls, secret);
   }
 
-  private static void await(BooleanSupplier reached) {
-    long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-    while (!reached.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("within 60 s").isLessThan(end);
-      try {
-        Thread.sleep(50);
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
-    }
+  private static void await(Callable<Boolean> reached) {
+    Awaitility.await().atMost(Duration.ofSeconds(60)).until(reached);
   }
 }

@@ -12,16 +12,12 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
-import dev.mainstay.operator.etcd.EtcdMemory;
-import dev.mainstay.operator.etcd.EtcdWatch;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
-import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
-import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.status.AddressSurvival;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -157,7 +153,7 @@ class AlertMetricsTest {
       observer.watch(
           List.of(
               new EndpointTargets("main", List.of(ip("127.0.0.1")), 9, 9, Map.of(), Map.of(), 0)));
-      watches.update(List.of(watch(etcd)));
+      watches.update(List.of(EtcdSamples.watch("main", List.of(etcd.url(1)), "")));
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> registry.scrape().contains("mainstay_etcd_member_participating{"));
@@ -238,24 +234,6 @@ class AlertMetricsTest {
 
   private EtcdWatches watches() throws IOException {
     var files = TestTls.place(folder, "ca", "client-ec", "client-ec");
-    return new EtcdWatches(
-        watch -> new GrpcEtcdClient(files),
-        MetricsDetour.NONE,
-        () -> true,
-        Clock.systemUTC(),
-        System::nanoTime,
-        Duration.ofMinutes(3),
-        "cp-1",
-        registry,
-        AddressSurvival.NO_ADDRESS,
-        new EtcdMemory(folder, new ObjectMapper(), save -> {}),
-        9430);
-  }
-
-  private static EtcdWatch watch(FakeEtcd etcd) {
-    var targets =
-        new EtcdTargets(
-            "main", 2379, List.of(), true, 0, List.of(etcd.url(1)), Map.of(), 0, false, false);
-    return new EtcdWatch(targets, "", 1, false, false, List.of());
+    return EtcdSamples.watches(watch -> new GrpcEtcdClient(files), registry, folder);
   }
 }

@@ -27,7 +27,7 @@ class ReplicaPageTest {
             Map.of(),
             List.of());
     var nothing = new ObjectMapper().readValue("{}", EtcdTopologyStatus.class);
-    var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing);
+    var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing, null);
 
     // When
     String page =

@@ -208,13 +208,8 @@ class HtmlPageTest {
   }
 
   private static EtcdReport etcd(String name, String status) throws IOException {
-    return new EtcdReport(
-        name,
-        "cp-3",
-        null,
-        null,
-        false,
-        new ObjectMapper().readValue(status, EtcdTopologyStatus.class));
+    var read = new ObjectMapper().readValue(status, EtcdTopologyStatus.class);
+    return new EtcdReport(name, "cp-3", null, null, false, read, null);
   }
 
   private static NodeReport report(String node, boolean holds) {

@@ -29,7 +29,7 @@ final class Etcdctl {
   /** Reaches one member from wherever kubectl works; with k3s, from any server. */
   static Optional<String> of(EtcdTargets targets, Finding member) {
     Optional<String> url = Shell.clientUrl(member.member());
-    if (!targets.endpoints().isEmpty()) {
+    if (!targets.stacked()) {
       return url.map(u -> external(List.of(u)));
     }
     return switch (targets.layout()) {

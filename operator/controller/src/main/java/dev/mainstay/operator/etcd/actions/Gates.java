@@ -146,7 +146,7 @@ final class Gates {
               "the nodes cannot be listed now.");
       case NoNodeJoining ->
           when(
-              seen.stacked()
+              seen.targets().stacked()
                   && !memory.nodesSince().values().stream().allMatch(t -> lasted(t, JOINING)),
               "a control-plane node appeared, or the operator started, less than 10 minutes ago:"
                   + " it may be joining.");
@@ -173,7 +173,7 @@ final class Gates {
               "the alarm CORRUPT is active, and disarming would clear it too.");
       case SpaceFreed -> spaceFreed();
       case AskableMember ->
-          seen.stacked() && seen.targets().layout() == Layout.OTHER
+          seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
               ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
               : when(
                   ActionPlanner.executor(seen, remedy).isEmpty(),

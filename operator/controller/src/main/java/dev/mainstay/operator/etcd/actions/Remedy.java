@@ -64,7 +64,7 @@ record Remedy(ActionType type, long memberId) {
    * stacked etcd. If there are no nodes at all, the list was not read or the selector is wrong.
    */
   private static boolean isOrphan(Finding finding, Situation seen) {
-    return seen.stacked()
+    return seen.targets().stacked()
         && !seen.targets().nodes().isEmpty()
         && !finding.member().learner()
         && finding.node() == null

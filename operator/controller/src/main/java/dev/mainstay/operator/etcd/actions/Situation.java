@@ -34,10 +34,6 @@ public record Situation(
     return seen.view();
   }
 
-  boolean stacked() {
-    return targets.endpoints().isEmpty();
-  }
-
   List<Finding> findings() {
     return view().findings();
   }

@@ -96,11 +96,11 @@ public final class SpacePlanner {
 
   private List<Step> steps(List<Finding> members) {
     Optional<String> any =
-        stacked()
+        targets.stacked()
             ? Etcdctl.onNode(targets)
             : Optional.of(
                 Etcdctl.external(targets.endpoints().stream().map(URI::toString).toList()));
-    String anywhere = stacked() ? "On any node whose member runs, " : "At any member, ";
+    String anywhere = targets.stacked() ? "On any node whose member runs, " : "At any member, ";
     List<Step> steps = new ArrayList<>();
     steps.add(new Step(preparation() + " The steps need a quorum, and may be repeated.", null));
     steps.add(
@@ -134,16 +134,16 @@ public final class SpacePlanner {
 
   private Step defragment(Finding member) {
     return step(
-        (stacked() ? "On " : "At ")
+        (targets.stacked() ? "On " : "At ")
             + member.title()
             + ", defragment the member. It answers nothing meanwhile, and needs free disk space for"
             + " a copy of its data. If it is down, go on, and do this when it is back.",
-        stacked() ? Etcdctl.onNode(targets) : Etcdctl.of(targets, member),
+        targets.stacked() ? Etcdctl.onNode(targets) : Etcdctl.of(targets, member),
         DEFRAGMENT);
   }
 
   private String preparation() {
-    if (!stacked()) {
+    if (!targets.stacked()) {
       return "Work where you have etcdctl and the three files of the Secret:"
           + " docs/etcd-repairs.md#recommendations.";
     }
@@ -159,7 +159,7 @@ public final class SpacePlanner {
 
   private String raiseQuota() {
     String where =
-        switch (stacked() ? targets.layout() : Layout.OTHER) {
+        switch (targets.stacked() ? targets.layout() : Layout.OTHER) {
           case KUBEADM ->
               "set a larger --quota-backend-bytes in /etc/kubernetes/manifests/etcd.yaml";
           case K3S -> rancherQuota("k3s", "k3s");
@@ -172,10 +172,6 @@ public final class SpacePlanner {
   private static String rancherQuota(String distribution, String service) {
     return "add a larger quota-backend-bytes=BYTES to etcd-arg in /etc/rancher/%s/config.yaml and restart %s"
         .formatted(distribution, service);
-  }
-
-  private boolean stacked() {
-    return targets.endpoints().isEmpty();
   }
 
   /** Each command defines {@code e} again, so that it works in any new shell. */

@@ -125,9 +125,7 @@ public final class GrpcEtcdClient implements EtcdClient {
             MaintenanceGrpc.getStatusMethod(),
             StatusRequest.getDefaultInstance(),
             true);
-    if (!answer.hasHeader() || answer.getHeader().getMemberId() == 0) {
-      throw noHeader();
-    }
+    requireMember(answer.getHeader());
     return new MemberStatus(
         answer.getHeader().getClusterId(),
         answer.getHeader().getMemberId(),
@@ -178,9 +176,7 @@ public final class GrpcEtcdClient implements EtcdClient {
             ClusterGrpc.getMemberListMethod(),
             MemberListRequest.getDefaultInstance(),
             false);
-    if (!answer.hasHeader() || answer.getHeader().getMemberId() == 0) {
-      throw noHeader();
-    }
+    requireMember(answer.getHeader());
     return new MemberView(
         answer.getHeader().getClusterId(),
         answer.getHeader().getMemberId(),
@@ -278,8 +274,11 @@ public final class GrpcEtcdClient implements EtcdClient {
     connections.forEach(this::drop);
   }
 
-  private static EtcdCallException noHeader() {
-    return new EtcdCallException(
-        Failure.ERROR, "the answer names no member: not an etcd server", null);
+  /** An answer without a header has an empty one. */
+  private static void requireMember(ResponseHeader header) throws EtcdCallException {
+    if (header.getMemberId() == 0) {
+      throw new EtcdCallException(
+          Failure.ERROR, "the answer names no member: not an etcd server", null);
+    }
   }
 }

@@ -31,11 +31,6 @@ public record MemberMetrics(
     this(memberId, histograms, quota, activePeers, new Traffic(Map.of(), 0));
   }
 
-  /** A page with nothing but latencies. */
-  public MemberMetrics(long memberId, Map<Latency, Histogram> histograms) {
-    this(memberId, histograms, 0, Set.of());
-  }
-
   /**
    * Bytes between this member and the others since its start.
    *

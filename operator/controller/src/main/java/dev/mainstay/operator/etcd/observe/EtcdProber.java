@@ -65,18 +65,9 @@ public final class EtcdProber implements AutoCloseable {
    *
    * @param targets whom to ask; it must neither block nor throw
    * @param client the caller closes it
+   * @param detour for members that have no metrics on the client port
    * @param nanos a monotonic counter in nanoseconds
    */
-  public EtcdProber(
-      Supplier<EtcdTargets> targets,
-      EtcdClient client,
-      Clock clock,
-      LongSupplier nanos,
-      ProbeTimes times) {
-    this(targets, client, MetricsDetour.NONE, clock, nanos, times);
-  }
-
-  /** The same with a {@code detour} for members that have no metrics on the client port. */
   public EtcdProber(
       Supplier<EtcdTargets> targets,
       EtcdClient client,
@@ -155,7 +146,9 @@ public final class EtcdProber implements AutoCloseable {
     EtcdObservation last = latest;
     TopologyView before = last == null ? first : last.view();
     String problem = credentialProblem();
-    Map<String, URI> addresses = problem.isEmpty() ? addresses(now, before) : Map.of();
+    List<Answer> previous = last == null ? List.of() : last.answers();
+    Map<String, URI> addresses =
+        problem.isEmpty() ? Addresses.of(now, before.latest().membership(), previous) : Map.of();
     List<Answer> answers = answers(addresses, last, counter);
     Performance performance =
         metrics.next(MetricsReader.Target.of(addresses, answers, now.nodes(), before), time);
@@ -178,12 +171,6 @@ public final class EtcdProber implements AutoCloseable {
     logTransition(before, observation);
     listeners.forEach(listener -> listener.accept(observation));
     return view.awaitsConfirmation();
-  }
-
-  private Map<String, URI> addresses(EtcdTargets now, TopologyView before) {
-    EtcdObservation last = latest;
-    List<Answer> answers = last == null ? List.of() : last.answers();
-    return Addresses.of(now, before.latest().membership(), answers);
   }
 
   private String credentialProblem() {

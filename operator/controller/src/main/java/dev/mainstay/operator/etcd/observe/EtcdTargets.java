@@ -53,32 +53,9 @@ public record EtcdTargets(
     layout = layout == null ? Layout.OTHER : layout;
   }
 
-  /** Targets in a kubeadm cluster without other nodes. */
-  public EtcdTargets(
-      String topology,
-      int clientPort,
-      List<NodeFact> nodes,
-      boolean apiReachable,
-      int minFaultTolerance,
-      List<URI> endpoints,
-      Map<String, String> zones,
-      int expectedMembers,
-      boolean requireZoneTolerance,
-      boolean allowEven) {
-    this(
-        topology,
-        clientPort,
-        nodes,
-        apiReachable,
-        minFaultTolerance,
-        endpoints,
-        zones,
-        expectedMembers,
-        requireZoneTolerance,
-        allowEven,
-        List.of(),
-        endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER,
-        0);
+  /** Whether the members run on the nodes. Otherwise {@link #endpoints} names them. */
+  public boolean stacked() {
+    return endpoints.isEmpty();
   }
 
   /** {@code least}: the hold time that the interval of the probes needs. */
@@ -93,16 +70,11 @@ public record EtcdTargets(
    * s, which is also the safe guess for a stacked etcd of unknown origin.
    */
   private Duration electionTimeout() {
-    int usual = endpoints.isEmpty() && layout != Layout.KUBEADM ? 5 : 1;
+    int usual = stacked() && layout != Layout.KUBEADM ? 5 : 1;
     return Duration.ofSeconds(electionTimeoutSeconds == 0 ? usual : electionTimeoutSeconds);
   }
 
-  /** A copy that says whether an API server can be reached now. */
-  public EtcdTargets seenWith(boolean reachable) {
-    return seenWith(reachable, layout);
-  }
-
-  /** A copy that also says which certificates are on this node now. */
+  /** A copy that says whether an API server can be reached, and which certificates are here. */
   public EtcdTargets seenWith(boolean reachable, Layout found) {
     return new EtcdTargets(
         topology,
@@ -116,7 +88,7 @@ public record EtcdTargets(
         requireZoneTolerance,
         allowEven,
         otherNodes,
-        endpoints.isEmpty() ? found : Layout.OTHER,
+        stacked() ? found : Layout.OTHER,
         electionTimeoutSeconds);
   }
 }

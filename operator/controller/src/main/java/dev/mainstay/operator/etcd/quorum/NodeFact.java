@@ -24,11 +24,7 @@ public record NodeFact(
     addresses = addresses == null ? List.of(address) : List.copyOf(addresses);
   }
 
-  public NodeFact(String name, String address, boolean ready, String zone) {
-    this(name, address, ready, zone, List.of(address), false);
-  }
-
   public NodeFact(String name, String address, boolean ready) {
-    this(name, address, ready, "");
+    this(name, address, ready, "", List.of(address), false);
   }
 }

@@ -33,16 +33,4 @@ public record Round(
     answers = List.copyOf(answers);
     otherNodes = List.copyOf(otherNodes);
   }
-
-  /** A round in a cluster without other nodes. */
-  public Round(
-      Instant time,
-      List<NodeFact> nodes,
-      boolean apiReachable,
-      List<Answer> answers,
-      Map<String, String> zones,
-      String credentialProblem,
-      Performance performance) {
-    this(time, nodes, apiReachable, answers, zones, credentialProblem, performance, List.of());
-  }
 }

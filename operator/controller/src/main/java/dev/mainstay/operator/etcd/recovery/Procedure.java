@@ -33,7 +33,7 @@ final class Procedure {
     if (!roster.peers().stream().allMatch(Peer::plain)) {
       return by("There are no commands, because a member has an unusual peer URL.");
     }
-    if (!targets.endpoints().isEmpty()) {
+    if (!targets.stacked()) {
       return ExternalRecovery.steps(survivor, others);
     }
     return switch (targets.layout()) {

@@ -56,7 +56,7 @@ public record Recovery(
    */
   public Optional<RecoveryPlan> published(EtcdTargets targets, TopologyView view) {
     boolean works =
-        (apiFailed || targets.endpoints().isEmpty())
+        (apiFailed || targets.stacked())
             && targets.apiReachable()
             && replacedAt == null
             && view.state() != State.QuorumLost;

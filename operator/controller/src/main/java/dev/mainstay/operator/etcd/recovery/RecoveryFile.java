@@ -39,7 +39,7 @@ public record RecoveryFile(Instant date, String body) {
     if (now == null
         || !view.latest().quorate()
         || recovery.replacedAt() != null
-        || !targets.endpoints().isEmpty()
+        || !targets.stacked()
         || (own.isEmpty() && roster.peers().stream().anyMatch(p -> p.node() == null))) {
       return Optional.empty();
     }

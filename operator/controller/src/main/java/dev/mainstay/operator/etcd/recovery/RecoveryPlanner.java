@@ -55,8 +55,7 @@ final class RecoveryPlanner {
     }
     steps.add(startMembers(out, Math.max(1, out.size() - (voters.size() - 1) / 2)));
     // Only nodes have a file with their own steps.
-    Optional<Peer> source =
-        targets.endpoints().isEmpty() ? named : named.or(() -> usable.stream().max(NEWEST));
+    Optional<Peer> source = targets.stacked() ? named : named.or(() -> usable.stream().max(NEWEST));
     steps.add(choice(targets, view, roster, source));
     source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer)));
     return new RecoveryPlan(
@@ -81,7 +80,7 @@ final class RecoveryPlanner {
     return Step.of(
         "Compare first: a node that is cut off sees exactly this while the others have a quorum,"
             + " and a cluster made out of it would be a second one. Go on only if the pages of all "
-            + (targets.endpoints().isEmpty() ? "other " : "")
+            + (targets.stacked() ? "other " : "")
             + "control-plane nodes say the same, and each one whose page cannot be read is shown to"
             + " be switched off. On each: curl -s 127.0.0.1:"
             + pagePort);
@@ -101,7 +100,6 @@ final class RecoveryPlanner {
   /** Says whose data is used and what that loses, so that people can prefer a backup. */
   private static Step choice(
       EtcdTargets targets, TopologyView view, Roster roster, Optional<Peer> source) {
-    boolean stacked = targets.endpoints().isEmpty();
     var text =
         new StringBuilder(
             source
@@ -114,7 +112,7 @@ final class RecoveryPlanner {
     if (view.latest().alarms().contains(new Alarm(Alarm.Kind.CORRUPT, 0))) {
       text.append(" etcd reports corrupt data without naming the member, so prefer a backup.");
     }
-    if (stacked) {
+    if (targets.stacked()) {
       text.append(" Each node has the steps for its own data in ")
           .append(RecoveryFile.PATH)
           .append("; follow those of exactly one node.");

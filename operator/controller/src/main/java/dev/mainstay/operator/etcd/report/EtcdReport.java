@@ -24,15 +24,4 @@ public record EtcdReport(
     @Nullable Double ageSeconds,
     boolean stale,
     EtcdTopologyStatus status,
-    @Nullable SpacePlan spacePlan) {
-  /** A report without a plan. */
-  public EtcdReport(
-      String topology,
-      String observedBy,
-      @Nullable String observedAt,
-      @Nullable Double ageSeconds,
-      boolean stale,
-      EtcdTopologyStatus status) {
-    this(topology, observedBy, observedAt, ageSeconds, stale, status, null);
-  }
-}
+    @Nullable SpacePlan spacePlan) {}

@@ -18,11 +18,6 @@ public final class PageReporter implements Supplier<EtcdReport> {
   private final Function<TopologyView, Optional<SpacePlan>> spacePlan;
   private @Nullable EtcdTopologyStatus before;
 
-  /** A reporter that has no plan for a full database. */
-  public PageReporter(Supplier<Optional<EtcdObservation>> latest, StatusFactory factory) {
-    this(latest, factory, view -> Optional.empty());
-  }
-
   public PageReporter(
       Supplier<Optional<EtcdObservation>> latest,
       StatusFactory factory,
@@ -44,7 +39,7 @@ public final class PageReporter implements Supplier<EtcdReport> {
               before,
               0,
               false);
-      return new EtcdReport("", factory.observer(), null, null, false, nothing);
+      return new EtcdReport("", factory.observer(), null, null, false, nothing, null);
     }
     EtcdObservation observation = seen.get();
     EtcdTopologyStatus status = factory.of(observation, before, 0, false);

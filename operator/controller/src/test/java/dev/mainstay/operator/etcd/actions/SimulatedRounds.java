@@ -14,7 +14,7 @@ import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Round;
-import dev.mainstay.operator.etcd.quorum.Rules;
+import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.Layout;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster as a prober sees it over time. Member i has the id i and runs on the node cp-i. */
 public final class SimulatedRounds {
-  private static final Rules RULES = new Rules(Duration.ofSeconds(10), 1, 0, false, false);
   private static final int STEP_SECONDS = 15;
   private static final long CLUSTER = 0xC1;
 
@@ -146,10 +145,6 @@ public final class SimulatedRounds {
     return view;
   }
 
-  public ActionMemory memory() {
-    return memory;
-  }
-
   public EtcdTargets targets() {
     List<NodeFact> nodes = new ArrayList<>();
     List<NodeFact> others = new ArrayList<>();
@@ -199,7 +194,7 @@ public final class SimulatedRounds {
                 "",
                 pages(),
                 targets.otherNodes()),
-            RULES);
+            SimulatedEtcd.RULES);
     seen = new EtcdObservation("main", now, 0, view, answers, true, false);
     memory = ActionMemory.next(memory, situation());
   }

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,16 +32,11 @@ class GrpcEtcdClientTest {
   private static final Duration SHORT = Duration.ofMillis(500);
 
   @TempDir Path folder;
-  private FakeEtcd etcd;
+  @AutoClose private FakeEtcd etcd;
 
   @BeforeEach
   void start() throws Exception {
     etcd = FakeEtcd.of(Mode.UP);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    etcd.close();
   }
 
   @ParameterizedTest(name = "certificate {0} with key file {1}")
@@ -53,7 +48,7 @@ class GrpcEtcdClientTest {
   })
   void everyKeyFormatWorks(String certificate, String key) throws Exception {
     // Given
-    try (var client = client("ca", certificate, key)) {
+    try (var client = TestTls.client(folder, "ca", certificate, key)) {
       // When
       MemberStatus status = client.status(etcd.url(1), LONG);
 
@@ -70,7 +65,7 @@ class GrpcEtcdClientTest {
   void readDeniedForPermissionProvesQuorum() throws Exception {
     // Given
     etcd.mode(1, Mode.READ_DENIED);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When
       ReadProof proof = client.linearizableRead(etcd.url(1), LONG);
 
@@ -82,7 +77,7 @@ class GrpcEtcdClientTest {
   @Test
   void otherTermOrMemberIsNoticedByRead() throws Exception {
     // Given
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       MemberStatus now = client.status(etcd.url(1), LONG);
       var space = MemberStatus.Space.UNKNOWN;
       var otherTerm = new MemberStatus(0xC1, 1, "3.6.4", 1, 6, 100, false, List.of(), 100, space);
@@ -97,14 +92,14 @@ class GrpcEtcdClientTest {
 
   @Test
   void clientCertificateOfOtherCaIsRejected() throws Exception {
-    try (var client = client("ca", "stranger", "stranger")) {
+    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
       assertFails(() -> client.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
     }
   }
 
   @Test
   void serverOfOtherCaIsNotTrusted() throws Exception {
-    try (var client = client("other-ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "other-ca", "client", "client")) {
       assertFails(() -> client.status(etcd.url(1), LONG), Failure.SERVER_UNTRUSTED);
     }
   }
@@ -113,7 +108,7 @@ class GrpcEtcdClientTest {
   void serverCertificateForOtherAddressIsNotTrusted() throws Exception {
     // Given: the certificate covers 127.0.0.1 to 127.0.0.9
     etcd.start(10);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       assertFails(() -> client.status(etcd.url(10), LONG), Failure.SERVER_UNTRUSTED);
     }
   }
@@ -121,7 +116,7 @@ class GrpcEtcdClientTest {
   @Test
   void closedPortIsReportedAsRefused() throws Exception {
     etcd.kill(1);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
     }
   }
@@ -129,7 +124,7 @@ class GrpcEtcdClientTest {
   @Test
   void callToSilentMemberEndsAtDeadline() throws Exception {
     etcd.mode(1, Mode.HANGING);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       assertFails(() -> client.status(etcd.url(1), SHORT), Failure.TIMEOUT);
     }
   }
@@ -138,7 +133,7 @@ class GrpcEtcdClientTest {
   void callToFrozenProcessEndsAtDeadlineAndClosesConnection() throws Exception {
     // Given: the kernel accepts the connection, but there is no TLS handshake
     try (var frozen = new ServerSocket(0);
-        var client = client("ca", "client", "client")) {
+        var client = TestTls.client(folder, "ca", "client", "client")) {
       URI url = URI.create("https://127.0.0.1:" + frozen.getLocalPort());
 
       // When
@@ -157,7 +152,7 @@ class GrpcEtcdClientTest {
   @Test
   void restartedMemberIsReachedAtOnce() throws Exception {
     // Given
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       etcd.kill(1);
       for (int i = 0; i < 5; i++) {
         assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
@@ -175,7 +170,7 @@ class GrpcEtcdClientTest {
   @Test
   void nextCallUsesChangedFiles() throws Exception {
     // Given
-    try (var client = client("ca", "stranger", "stranger")) {
+    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
       assertFails(() -> client.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
       TestTls.place(folder, "ca", "client-ec", "client-ec");
 
@@ -190,7 +185,7 @@ class GrpcEtcdClientTest {
   @Test
   void oldCredentialsStayInUseDuringRotation() throws Exception {
     // Given
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       TestTls.place(folder, "ca", "client-ec", "client");
 
       // When
@@ -208,7 +203,7 @@ class GrpcEtcdClientTest {
     var lines = new ListAppender<ILoggingEvent>();
     lines.start();
     log.addAppender(lines);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When
       TestTls.place(folder, "ca", "client-ec", "client");
       client.refreshCredentials();
@@ -254,12 +249,6 @@ class GrpcEtcdClientTest {
     try (var client = new GrpcEtcdClient(files)) {
       assertThatThrownBy(client::refreshCredentials).hasMessageContaining("does not belong");
     }
-  }
-
-  private GrpcEtcdClient client(String ca, String certificate, String key) throws Exception {
-    var client = new GrpcEtcdClient(TestTls.place(folder, ca, certificate, key));
-    client.refreshCredentials();
-    return client;
   }
 
   private static void assertFails(ThrowingCallable call, Failure failure) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.mainstay.operator.etcd.client.FakeMetrics.Mode;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,22 +21,17 @@ class MetricsClientTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 
   @TempDir Path folder;
-  private FakeMetrics etcd;
+  @AutoClose private FakeMetrics etcd;
 
   @BeforeEach
   void start() throws Exception {
     etcd = new FakeMetrics();
   }
 
-  @AfterEach
-  void stop() {
-    etcd.close();
-  }
-
   @ParameterizedTest(name = "certificate {0} with key file {1}")
   @CsvSource({"client, client-pkcs1", "client-ec, client-ec"})
   void metricsAreReadWithMutualTls(String certificate, String key) throws Exception {
-    try (var client = client("ca", certificate, key)) {
+    try (var client = TestTls.client(folder, "ca", certificate, key)) {
       // When
       MemberMetrics metrics = client.metrics(etcd.url(), LONG);
 
@@ -48,7 +43,7 @@ class MetricsClientTest {
 
   @Test
   void compressedPageGivesTheSameResult() throws Exception {
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // Given
       MemberMetrics plain = client.metrics(etcd.url(), LONG);
       etcd.mode = Mode.COMPRESSING;
@@ -63,7 +58,7 @@ class MetricsClientTest {
     // Given
     etcd.mode = Mode.COMPRESSING;
     etcd.page = "\n".repeat(5 << 20);
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When, Then
       assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
           .hasMessageContaining("more than 4 MiB");
@@ -72,7 +67,7 @@ class MetricsClientTest {
 
   @Test
   void servedCertificateIsRecorded() throws Exception {
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When
       client.metrics(etcd.url(), LONG);
 
@@ -89,7 +84,7 @@ class MetricsClientTest {
   void pageOfOtherServerIsRejected(Mode mode, Failure failure, String message) throws Exception {
     // Given
     etcd.mode = mode;
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When, Then
       assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
           .isInstanceOfSatisfying(
@@ -102,7 +97,7 @@ class MetricsClientTest {
   @CsvSource({"SILENT", "TRICKLING"})
   void endlessPageEndsAtDeadline(Mode mode) throws Exception {
     // Given: an open connection
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       client.metrics(etcd.url(), LONG);
       etcd.mode = mode;
 
@@ -117,7 +112,7 @@ class MetricsClientTest {
   void portWithOnlyGrpcHasNoMetrics() throws Exception {
     // Given: a port like that of k3s and RKE2
     try (var grpc = FakeEtcd.of(FakeEtcd.Mode.UP);
-        var client = client("ca", "client", "client")) {
+        var client = TestTls.client(folder, "ca", "client", "client")) {
       assertThat(client.status(grpc.url(1), LONG).memberId()).isEqualTo(1);
 
       // When, Then
@@ -129,7 +124,7 @@ class MetricsClientTest {
 
   @Test
   void serverOfOtherCaIsNotTrusted() throws Exception {
-    try (var client = client("other-ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "other-ca", "client", "client")) {
       assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
           .isInstanceOf(EtcdCallException.class);
       assertThat(etcd.requests).hasValue(0);
@@ -139,7 +134,7 @@ class MetricsClientTest {
   @Test
   void nextCallUsesChangedFiles() throws Exception {
     // Given
-    try (var client = client("ca", "stranger", "stranger")) {
+    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
       assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
           .isInstanceOf(EtcdCallException.class);
       TestTls.place(folder, "ca", "client-ec", "client-ec");
@@ -160,11 +155,5 @@ class MetricsClientTest {
               EtcdCallException.class,
               e -> assertThat(e.failure()).isEqualTo(Failure.CREDENTIALS_MISSING));
     }
-  }
-
-  private GrpcEtcdClient client(String ca, String certificate, String key) throws Exception {
-    var client = new GrpcEtcdClient(TestTls.place(folder, ca, certificate, key));
-    client.refreshCredentials();
-    return client;
   }
 }

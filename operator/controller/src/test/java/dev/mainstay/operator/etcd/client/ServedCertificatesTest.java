@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,16 +21,11 @@ class ServedCertificatesTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   @TempDir Path folder;
-  private FakeEtcd etcd;
+  @AutoClose private FakeEtcd etcd;
 
   @BeforeEach
   void start() throws Exception {
     etcd = FakeEtcd.of(Mode.UP);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    etcd.close();
   }
 
   @Test
@@ -39,7 +34,7 @@ class ServedCertificatesTest {
     etcd.kill(1);
     etcd.certificate = "expired";
     etcd.start(1);
-    try (var client = client("past-ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "past-ca", "client", "client")) {
       // When
       assertThatThrownBy(() -> client.status(etcd.url(1), LONG))
           .hasMessageContaining("the member's certificate has expired")
@@ -55,7 +50,7 @@ class ServedCertificatesTest {
   @Test
   void expiryIsKnownAfterAnyCall() throws Exception {
     // Given
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       Optional<Instant> before = client.servedUntil(etcd.url(1));
 
       // When
@@ -71,7 +66,7 @@ class ServedCertificatesTest {
   @Test
   void connectionIsReplacedAfterAnHour() throws Exception {
     // Given
-    try (var client = client("ca", "client", "client")) {
+    try (var client = TestTls.client(folder, "ca", "client", "client")) {
       // When
       for (int i = 0; i < 1802; i++) {
         client.status(etcd.url(1), LONG);
@@ -81,11 +76,5 @@ class ServedCertificatesTest {
       // Then
       assertThat(etcd.connections).hasValue(2);
     }
-  }
-
-  private GrpcEtcdClient client(String ca, String certificate, String key) throws Exception {
-    var client = new GrpcEtcdClient(TestTls.place(folder, ca, certificate, key));
-    client.refreshCredentials();
-    return client;
   }
 }

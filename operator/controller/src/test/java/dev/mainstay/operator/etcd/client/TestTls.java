@@ -27,6 +27,14 @@ public final class TestTls {
     return TlsFiles.ofHost(folder);
   }
 
+  /** A client that has read the files of {@link #place}. */
+  static GrpcEtcdClient client(Path folder, String ca, String certificate, String key)
+      throws IOException, EtcdCallException {
+    var client = new GrpcEtcdClient(place(folder, ca, certificate, key));
+    client.refreshCredentials();
+    return client;
+  }
+
   /** For a server on 127.0.0.1 to 127.0.0.9. It can demand a client certificate of the CA. */
   public static SSLContext server() throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");

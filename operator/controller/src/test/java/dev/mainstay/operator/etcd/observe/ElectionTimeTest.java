@@ -47,37 +47,30 @@ class ElectionTimeTest {
   void splitVoteOfK3sIsNoLostQuorum() {
     // Given
     Rules rules = rules(Layout.K3S, false, 0, 2);
-    rounds(3, rules);
+    etcd.rounds(3, rules);
 
     // When: the leader dies, and two elections take up to 10 s each
     etcd.set(0, Fate.DOWN).set(1, Fate.ISOLATED).set(2, Fate.ISOLATED);
-    TopologyView view = rounds(10, rules);
+    TopologyView view = etcd.rounds(10, rules);
 
     // Then
     assertThat(view.state()).isEqualTo(State.Healthy);
-    assertThat(rounds(5, rules).state()).isEqualTo(State.QuorumLost);
+    assertThat(etcd.rounds(5, rules).state()).isEqualTo(State.QuorumLost);
   }
 
   @Test
   void lostMemberOfK3sShowsAfterTwoRounds() {
     // Given
     Rules rules = rules(Layout.K3S, false, 0, 2);
-    rounds(3, rules);
+    etcd.rounds(3, rules);
 
     // When
     etcd.set(2, Fate.DOWN);
-    TopologyView view = rounds(2, rules);
+    TopologyView view = etcd.rounds(2, rules);
 
     // Then
     assertThat(view.faultToleranceNow()).hasValue(0);
     assertThat(etcd.finding(2).answered()).isFalse();
-  }
-
-  private TopologyView rounds(int count, Rules rules) {
-    for (int i = 0; i < count; i++) {
-      etcd.round(2, rules);
-    }
-    return etcd.view();
   }
 
   private static Rules rules(Layout layout, boolean external, int election, int interval) {

@@ -6,9 +6,11 @@ import static org.assertj.core.groups.Tuple.tuple;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.MemberStatus.Role;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.quorum.Alarm;
@@ -41,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(300)
 class EtcdProberTest {
   /** Timeout for members that answer. The first TLS handshakes take seconds on a busy machine. */
-  private static final ProbeTimes PATIENT = times(Duration.ofSeconds(30));
+  static final ProbeTimes PATIENT = times(Duration.ofSeconds(30));
 
   /** Timeout for members that never answer, over connections that are already open. */
   private static final ProbeTimes BRIEF = times(Duration.ofSeconds(5));
@@ -363,9 +365,9 @@ class EtcdProberTest {
       List<NodeFact> nodes,
       ProbeTimes times,
       LongSupplier nanos) {
-    var targets =
-        new EtcdTargets("main", etcd.port(), nodes, true, 1, List.of(), Map.of(), 0, false, false);
-    return new EtcdProber(() -> targets, client, Clock.systemUTC(), nanos, times);
+    var targets = EtcdSamples.targets(etcd.port(), nodes, List.of());
+    return new EtcdProber(
+        () -> targets, client, MetricsDetour.NONE, Clock.systemUTC(), nanos, times);
   }
 
   private static Health health(TopologyView view, long id) {

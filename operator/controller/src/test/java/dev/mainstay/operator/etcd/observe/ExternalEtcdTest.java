@@ -3,22 +3,21 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Reasons;
-import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,15 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests correct and wrong endpoints of users against real TLS servers. */
 @Timeout(300)
 class ExternalEtcdTest {
-  // The first TLS handshakes take seconds on a busy machine.
-  private static final ProbeTimes TIMES =
-      new ProbeTimes(
-          Duration.ofMillis(200),
-          Duration.ofSeconds(30),
-          Duration.ofMillis(50),
-          Rules.DEFAULT_HOLD,
-          Duration.ofSeconds(30));
-
   @TempDir Path folder;
   private TlsFiles files;
 
@@ -108,9 +98,7 @@ class ExternalEtcdTest {
   @Test
   void unexpectedNumberOfVotersIsDegraded() throws Exception {
     try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      var targets =
-          new EtcdTargets(
-              "main", 2379, List.of(), true, 1, urls(etcd, 3), Map.of(), 5, false, false);
+      var targets = EtcdSamples.targets("main", 2379, List.of(), 1, urls(etcd, 3), 5);
 
       // When
       TopologyView view = rounds(2, targets);
@@ -123,7 +111,13 @@ class ExternalEtcdTest {
   private TopologyView rounds(int count, EtcdTargets targets) throws InterruptedException {
     try (var client = new GrpcEtcdClient(files);
         var prober =
-            new EtcdProber(() -> targets, client, Clock.systemUTC(), System::nanoTime, TIMES)) {
+            new EtcdProber(
+                () -> targets,
+                client,
+                MetricsDetour.NONE,
+                Clock.systemUTC(),
+                System::nanoTime,
+                EtcdProberTest.PATIENT)) {
       for (int i = 0; i < count; i++) {
         prober.round();
       }
@@ -132,8 +126,7 @@ class ExternalEtcdTest {
   }
 
   private static EtcdTargets external(FakeEtcd etcd, int count) {
-    return new EtcdTargets(
-        "main", 2379, List.of(), true, 1, urls(etcd, count), Map.of(), 0, false, false);
+    return EtcdSamples.targets(2379, List.of(), urls(etcd, count));
   }
 
   private static List<URI> urls(FakeEtcd etcd, int count) {

@@ -2,24 +2,11 @@ package dev.mainstay.operator.etcd.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.client.EtcdCallException;
-import dev.mainstay.operator.etcd.client.EtcdClient;
-import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
-import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
-import dev.mainstay.operator.etcd.client.Failure;
-import dev.mainstay.operator.etcd.client.Histogram;
-import dev.mainstay.operator.etcd.client.Latency;
-import dev.mainstay.operator.etcd.client.Latency.Kind;
-import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.client.MemberMetrics;
-import dev.mainstay.operator.etcd.client.MemberStatus;
-import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.MetricsReader.Target;
-import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Rules;
-import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +32,7 @@ class MetricsReaderTest {
           Duration.ofSeconds(30));
   private static final int ROUNDS_A_MINUTE = 30;
 
-  private final Cluster etcd = new Cluster();
+  private final InstantEtcd etcd = new InstantEtcd(3);
   private long seconds;
 
   @Test
@@ -101,7 +86,7 @@ class MetricsReaderTest {
   void clientPortIsLeftAloneWhileTheDetourWorks() throws InterruptedException {
     // Given
     etcd.servesMetrics = false;
-    MetricsReader reader = reader((member, host, node) -> Cluster.page(member, seconds));
+    MetricsReader reader = reader((member, host, node) -> InstantEtcd.page(member, seconds));
 
     // When
     Performance seen = rounds(reader, 2 * ROUNDS_A_MINUTE);
@@ -136,7 +121,7 @@ class MetricsReaderTest {
     MetricsDetour detour =
         (member, host, node) -> {
           asked.add(member + " " + node.orElseThrow());
-          return Cluster.page(member, 1);
+          return InstantEtcd.page(member, 1);
         };
     try (var prober = prober(detour)) {
       // When
@@ -171,8 +156,7 @@ class MetricsReaderTest {
   }
 
   private EtcdProber prober(MetricsDetour detour) {
-    var targets =
-        new EtcdTargets("main", 2379, etcd.nodes(), true, 1, List.of(), Map.of(), 0, false, false);
+    var targets = EtcdSamples.targets(2379, etcd.nodes(), List.of());
     return new EtcdProber(() -> targets, etcd, detour, Clock.systemUTC(), this::nanos, TIMES);
   }
 
@@ -199,100 +183,5 @@ class MetricsReaderTest {
 
   private long nanos() {
     return Duration.ofSeconds(seconds).toNanos();
-  }
-
-  /** Three members that answer at once, without a network. */
-  private static final class Cluster implements EtcdClient {
-    final AtomicInteger pages = new AtomicInteger();
-    volatile boolean servesMetrics = true;
-    volatile boolean hangs;
-
-    URI url(long i) {
-      return URI.create("https://192.0.2." + i + ":2379");
-    }
-
-    List<NodeFact> nodes() {
-      return IntStream.rangeClosed(1, 3)
-          .mapToObj(i -> new NodeFact("cp-" + i, "192.0.2." + i, true))
-          .toList();
-    }
-
-    private static long id(URI url) {
-      return Long.parseLong(url.getHost().substring("192.0.2.".length()));
-    }
-
-    @Override
-    public void refreshCredentials() {}
-
-    @Override
-    public MemberStatus status(URI url, Duration timeout) {
-      return new MemberStatus(
-          0xC1, id(url), "3.6.4", 1, 7, 100, false, List.of(), 100, Space.UNKNOWN);
-    }
-
-    @Override
-    public ReadProof linearizableRead(URI url, Duration timeout) {
-      return ReadProof.ANSWERED;
-    }
-
-    @Override
-    public boolean worksAsBefore(URI url, MemberStatus known, Duration timeout) {
-      return true;
-    }
-
-    @Override
-    public MemberView localMembers(URI url, Duration timeout) {
-      return new MemberView(
-          0xC1,
-          id(url),
-          LongStream.rangeClosed(1, 3)
-              .mapToObj(
-                  i ->
-                      new Member(
-                          i,
-                          "cp-" + i,
-                          false,
-                          List.of("https://192.0.2." + i + ":2380"),
-                          List.of(url(i).toString())))
-              .toList());
-    }
-
-    @Override
-    public MemberMetrics metrics(URI url, Duration timeout) throws EtcdCallException {
-      int page = pages.incrementAndGet();
-      if (hangs) {
-        sleep();
-      }
-      if (!servesMetrics) {
-        throw new EtcdCallException(Failure.UNREACHABLE, "HTTP status 404", null);
-      }
-      return page(id(url), page);
-    }
-
-    static MemberMetrics page(long member, long writes) {
-      var counts = new TreeMap<Double, Long>(Map.of(Double.POSITIVE_INFINITY, writes));
-      return new MemberMetrics(
-          member,
-          Map.of(new Latency(Kind.WAL_FSYNC, 0), new Histogram(counts)),
-          0,
-          Set.of(1L, 2L, 3L));
-    }
-
-    private static void sleep() throws EtcdCallException {
-      try {
-        Thread.sleep(Duration.ofMinutes(5));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new EtcdCallException(Failure.TIMEOUT, "broken off", e);
-      }
-    }
-
-    @Override
-    public Optional<Instant> servedUntil(URI url) {
-      return Optional.empty();
-    }
-
-    @Override
-    public void close() {}
   }
 }

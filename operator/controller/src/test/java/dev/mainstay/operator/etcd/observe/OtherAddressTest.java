@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -11,8 +12,6 @@ import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
-import dev.mainstay.operator.etcd.quorum.Performance;
-import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -142,13 +141,12 @@ class OtherAddressTest {
   }
 
   private void rounds(int count) {
-    var targets =
-        new EtcdTargets("main", 2379, nodes, true, 1, endpoints, Map.of(), 0, false, false);
+    var targets = EtcdSamples.targets(2379, nodes, endpoints);
     for (int i = 0; i < count; i++) {
       Set<String> hosts = Addresses.of(targets, view.latest().membership(), answers).keySet();
       answers = hosts.stream().map(this::answer).toList();
       now = now.plusSeconds(2);
-      var round = new Round(now, nodes, true, answers, Map.of(), "", Performance.NONE);
+      var round = EtcdSamples.round(now, nodes, true, answers);
       view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
     }
   }

@@ -302,9 +302,7 @@ class ConcernTest {
     Rules rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false);
 
     // When
-    for (int i = 0; i < 10; i++) {
-      sim.round(2, rules);
-    }
+    sim.rounds(10, rules);
 
     // Then
     assertThat(sim.view().state()).isEqualTo(state);

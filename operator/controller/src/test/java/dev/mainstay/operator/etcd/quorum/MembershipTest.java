@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
@@ -94,14 +95,7 @@ class MembershipTest {
   private static Answer says(long cluster, long member, long term, long... ids) {
     List<Member> members =
         LongStream.of(ids)
-            .mapToObj(
-                id ->
-                    new Member(
-                        id,
-                        "m" + id,
-                        false,
-                        List.of("https://192.0.2." + id + ":2380"),
-                        List.of("https://192.0.2." + id + ":2379")))
+            .mapToObj(id -> EtcdSamples.voter(id, "m" + id, "192.0.2." + id))
             .toList();
     var status =
         new MemberStatus(

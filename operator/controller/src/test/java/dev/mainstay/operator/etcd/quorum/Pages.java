@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -84,7 +85,7 @@ public final class Pages {
     counters
         .get(member)
         .forEach((latency, counts) -> histograms.put(latency, new Histogram(counts)));
-    return new MemberMetrics(member, histograms);
+    return new MemberMetrics(member, histograms, 0, Set.of());
   }
 
   private static SortedMap<Double, Long> empty() {

@@ -73,9 +73,7 @@ class PlacesTest {
 
     // When
     sim.set(2, Fate.HIDDEN);
-    for (int i = 0; i < 10; i++) {
-      sim.round(2, rules);
-    }
+    sim.rounds(10, rules);
 
     // Then
     assertThat(sim.view().zones())

@@ -150,8 +150,12 @@ public final class SimulatedEtcd {
   }
 
   public TopologyView rounds(int count) {
+    return rounds(count, RULES);
+  }
+
+  public TopologyView rounds(int count, Rules rules) {
     for (int i = 0; i < count; i++) {
-      round(2);
+      round(2, rules);
     }
     return view;
   }
@@ -191,7 +195,8 @@ public final class SimulatedEtcd {
         answers,
         zonesByHost(),
         credentialProblem,
-        performance.with(links.pages(now, connected)));
+        performance.with(links.pages(now, connected)),
+        List.of());
   }
 
   private NodeFact node(int i) {

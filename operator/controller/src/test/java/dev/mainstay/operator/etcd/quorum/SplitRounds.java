@@ -1,11 +1,11 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -20,7 +20,7 @@ public final class SplitRounds {
     List<NodeFact> nodes =
         indexes(members).mapToObj(i -> new NodeFact("cp-" + (i + 1), host(i), true)).toList();
     List<Answer> answers = indexes(members).mapToObj(i -> answer(members, i)).toList();
-    return new Round(SimulatedEtcd.START, nodes, true, answers, Map.of(), "", Performance.NONE);
+    return EtcdSamples.round(SimulatedEtcd.START, nodes, true, answers);
   }
 
   private static Answer answer(String members, int node) {
@@ -40,12 +40,7 @@ public final class SplitRounds {
   }
 
   private static Member member(char cluster, int node) {
-    return new Member(
-        100L * cluster + node,
-        "cp-" + (node + 1),
-        false,
-        List.of("https://" + host(node) + ":2380"),
-        List.of("https://" + host(node) + ":2379"));
+    return EtcdSamples.voter(100L * cluster + node, "cp-" + (node + 1), host(node));
   }
 
   private static IntStream indexes(String members) {

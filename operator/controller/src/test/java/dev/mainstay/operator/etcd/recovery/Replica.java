@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -10,8 +11,6 @@ import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
-import dev.mainstay.operator.etcd.quorum.Performance;
-import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -116,15 +114,7 @@ final class Replica {
       now = now.plus(interval);
       EtcdTargets targets = targets();
       List<Answer> answers = machines.stream().map(this::answer).toList();
-      var round =
-          new Round(
-              now,
-              targets.nodes(),
-              targets.apiReachable(),
-              answers,
-              Map.of(),
-              "",
-              Performance.NONE);
+      var round = EtcdSamples.round(now, targets.nodes(), targets.apiReachable(), answers);
       view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
       recovery = recovery.next(targets, view, 9430);
       file = RecoveryFile.of(machine(1).node, targets, view, recovery).orElse(file);
@@ -141,20 +131,13 @@ final class Replica {
   }
 
   private EtcdTargets targets() {
-    return new EtcdTargets(
-            "main",
-            2379,
-            external
-                ? List.of()
-                : machines.stream().map(m -> new NodeFact(m.node, m.host, true)).toList(),
-            true,
-            1,
-            external ? machines.stream().map(m -> URI.create(url(m, 2379))).toList() : List.of(),
-            Map.of(),
-            0,
-            false,
-            false)
-        .seenWith(apiWorks || quorate(), layout);
+    List<NodeFact> nodes = machines.stream().map(m -> new NodeFact(m.node, m.host, true)).toList();
+    EtcdTargets targets =
+        external
+            ? EtcdSamples.targets(
+                2379, List.of(), machines.stream().map(m -> URI.create(url(m, 2379))).toList())
+            : EtcdSamples.targets(2379, nodes, List.of());
+    return targets.seenWith(apiWorks || quorate(), layout);
   }
 
   private boolean quorate() {

@@ -14,6 +14,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -185,7 +186,7 @@ class PageReporterTest {
   }
 
   private static PageReporter reporter(SimulatedProber prober) {
-    return new PageReporter(prober::latest, prober.factory);
+    return new PageReporter(prober::latest, prober.factory, view -> Optional.empty());
   }
 
   private static String page(EtcdReport report) {

@@ -1,0 +1,84 @@
+package dev.mainstay.operator.etcd;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.Answer;
+import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.etcd.quorum.Performance;
+import dev.mainstay.operator.etcd.quorum.Round;
+import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.Layout;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Objects of the package etcd, with the usual values for all that a test does not name. */
+public final class EtcdSamples {
+  private EtcdSamples() {}
+
+  /** A voter that has started, on the usual ports. */
+  public static Member voter(long id, String name, String host) {
+    return new Member(
+        id,
+        name,
+        false,
+        List.of("https://" + host + ":2380"),
+        List.of("https://" + host + ":2379"));
+  }
+
+  /** A round without zones, metrics and other nodes. */
+  public static Round round(
+      Instant time, List<NodeFact> nodes, boolean apiReachable, List<Answer> answers) {
+    return new Round(time, nodes, apiReachable, answers, Map.of(), "", Performance.NONE, List.of());
+  }
+
+  /** Without {@code endpoints}, the etcd is that of kubeadm. It should survive one failure. */
+  public static EtcdTargets targets(int port, List<NodeFact> nodes, List<URI> endpoints) {
+    return targets("main", port, nodes, 1, endpoints, 0);
+  }
+
+  public static EtcdTargets targets(
+      String name,
+      int port,
+      List<NodeFact> nodes,
+      int tolerance,
+      List<URI> endpoints,
+      int members) {
+    Layout layout = endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER;
+    return new EtcdTargets(
+        name, port, nodes, true, tolerance, endpoints, Map.of(), members, false, false, List.of(),
+        layout, 0);
+  }
+
+  /** Probes an external etcd each second, and expects no fault tolerance of it. */
+  public static EtcdWatch watch(String name, List<URI> endpoints, String secret) {
+    return new EtcdWatch(
+        targets(name, 2379, List.of(), 0, endpoints, 0), secret, 1, false, false, List.of());
+  }
+
+  /** Those of a replica on cp-1, which reaches an API server and writes no files. */
+  public static EtcdWatches watches(
+      Function<EtcdWatch, EtcdClient> clients, MeterRegistry registry, Path folder) {
+    return new EtcdWatches(
+        clients,
+        MetricsDetour.NONE,
+        () -> true,
+        Clock.systemUTC(),
+        System::nanoTime,
+        Duration.ofMinutes(3),
+        "cp-1",
+        registry,
+        AddressSurvival.NO_ADDRESS,
+        new EtcdMemory(folder, new ObjectMapper(), save -> {}),
+        9430);
+  }
+}
