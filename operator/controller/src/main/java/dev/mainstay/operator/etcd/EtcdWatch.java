@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
+import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.observe.ProbeTimes;
 import dev.mainstay.operator.etcd.quorum.Hosts;
@@ -144,7 +145,7 @@ public record EtcdWatch(
   private static Optional<NodeFact> fact(Node node) {
     return node.internalIp()
         .map(IpAddress::toString)
-        .or(() -> node.addresses().stream().filter(a -> a.contains(":")).findFirst())
+        .or(() -> node.addresses().stream().filter(Hosts::isIpv6).findFirst())
         .or(() -> node.addresses().stream().findFirst())
         .map(
             a ->
@@ -156,7 +157,7 @@ public record EtcdWatch(
     Map<String, String> zones = new HashMap<>();
     for (EtcdTopologySpec.Endpoint endpoint : endpoints) {
       String zone = endpoint.zone();
-      Hosts.host(endpoint.url()).ifPresent(host -> zones.put(host, zone == null ? "" : zone));
+      Urls.host(endpoint.url()).ifPresent(host -> zones.put(host, zone == null ? "" : zone));
     }
     return zones;
   }

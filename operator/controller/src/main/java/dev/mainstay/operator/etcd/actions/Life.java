@@ -1,9 +1,9 @@
 package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.operator.etcd.client.Failure;
+import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ enum Life {
   static Life of(Situation seen, Finding member) {
     long id = member.member().id();
     List<String> hosts =
-        member.member().clientUrls().stream().flatMap(url -> Hosts.host(url).stream()).toList();
+        member.member().clientUrls().stream().flatMap(url -> Urls.host(url).stream()).toList();
     List<Answer> answers = seen.seen().answers();
     Performance metrics = seen.view().latest().performance();
     if (member.answered() || answers.stream().anyMatch(a -> a.memberId() == id)) {

@@ -22,10 +22,9 @@ record MemberConnection(ManagedChannel channel, AtomicInteger rounds) implements
       Duration timeout,
       EventLoopGroup loop,
       Executor threads) {
-    String host = url.getHost().replaceAll("[\\[\\]]", "");
     int millis = Math.toIntExact(Math.max(1, timeout.toMillis()));
     return new MemberConnection(
-        NettyChannelBuilder.forAddress(host, url.getPort(), credentials)
+        NettyChannelBuilder.forAddress(Urls.host(url), url.getPort(), credentials)
             .eventLoopGroup(loop)
             .channelType(NioSocketChannel.class)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)

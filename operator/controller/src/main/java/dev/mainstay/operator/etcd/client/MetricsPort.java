@@ -46,7 +46,7 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
    */
   public String excerpt() {
     var problems = new StringBuilder();
-    for (String loopback : List.of("127.0.0.1", "::1")) {
+    for (String loopback : Urls.LOOPBACK) {
       HttpRequest request = request(loopback, metricsPort, "/metrics").build();
       var lines = new StringBuilder();
       try {
@@ -85,8 +85,10 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
   }
 
   private static HttpRequest.Builder request(String host, int port, String path) {
-    String literal = host.contains(":") ? "[" + host + "]" : host;
-    return HttpRequest.newBuilder(URI.create("http://" + literal + ":" + port + path));
+    URI server =
+        Urls.of("http", host, port)
+            .orElseThrow(() -> new IllegalArgumentException("not a host: " + host));
+    return HttpRequest.newBuilder(server.resolve(path));
   }
 
   /** An HTTP client has a thread of its own, and most clusters never need this one. */

@@ -49,7 +49,7 @@ final class ServedCertificates {
   }
 
   private static String key(String host, int port) {
-    return host.replaceAll("[\\[\\]]", "") + " " + port;
+    return Urls.bare(host) + " " + port;
   }
 
   private final class Watching extends X509ExtendedTrustManager {

@@ -1,16 +1,15 @@
 package dev.mainstay.operator.etcd.observe;
 
 import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  */
 final class Addresses {
   private static final int MAX = 32;
-  private static final List<String> LOOPBACK = List.of("127.0.0.1", "::1");
 
   private Addresses() {}
 
@@ -36,17 +34,19 @@ final class Addresses {
    */
   static Map<String, URI> of(EtcdTargets targets, Membership known, List<Answer> last) {
     Map<String, URI> byHost = new LinkedHashMap<>();
-    targets.endpoints().forEach(url -> put(byHost, hostOf(url), url));
+    targets.endpoints().forEach(url -> put(byHost, Urls.host(url), url));
     Set<String> elsewhere = answeringElsewhere(targets, known, last);
     Stream<String> nodes =
         targets.nodes().stream().filter(n -> !elsewhere.contains(n.name())).map(NodeFact::address);
     Stream.concat(nodes, loopback(targets, last).stream())
-        .forEach(host -> url(host, targets.clientPort()).ifPresent(u -> put(byHost, host, u)));
+        .forEach(
+            host ->
+                Urls.of("https", host, targets.clientPort()).ifPresent(u -> put(byHost, host, u)));
     // An endpoint is often the DNS name of an address in the member list. Such a member is asked
     // only once.
     Set<Long> covered =
         last.stream()
-            .filter(a -> targets.endpoints().stream().anyMatch(u -> hostOf(u).equals(a.host())))
+            .filter(a -> targets.endpoints().stream().anyMatch(u -> Urls.host(u).equals(a.host())))
             .map(Answer::memberId)
             .collect(Collectors.toSet());
     for (Member member : known.members()) {
@@ -54,9 +54,10 @@ final class Addresses {
         continue;
       }
       for (String text : member.clientUrls()) {
-        Hosts.host(text)
+        Urls.host(text)
             .filter(host -> text.startsWith("https://") && !Hosts.isLoopback(host))
-            .ifPresent(host -> url(host, port(text)).ifPresent(u -> put(byHost, host, u)));
+            .ifPresent(
+                host -> Urls.of("https", host, port(text)).ifPresent(u -> put(byHost, host, u)));
       }
     }
     return byHost;
@@ -86,14 +87,12 @@ final class Addresses {
     }
     // If IPv6 comes first, k3s and RKE2 listen on ::1 and not on 127.0.0.1.
     boolean ipv6 =
-        targets.nodes().stream()
-            .flatMap(n -> n.addresses().stream())
-            .anyMatch(a -> a.contains(":"));
-    return ipv6 ? LOOPBACK : LOOPBACK.subList(0, 1);
+        targets.nodes().stream().flatMap(n -> n.addresses().stream()).anyMatch(Hosts::isIpv6);
+    return ipv6 ? Urls.LOOPBACK : Urls.LOOPBACK.subList(0, 1);
   }
 
   private static boolean fromNetwork(Answer answer) {
-    return answer.memberId() != 0 && !LOOPBACK.contains(answer.host());
+    return answer.memberId() != 0 && !Urls.LOOPBACK.contains(answer.host());
   }
 
   private static void put(Map<String, URI> byHost, String host, URI url) {
@@ -102,22 +101,8 @@ final class Addresses {
     }
   }
 
-  private static String hostOf(URI url) {
-    return url.getHost().replaceAll("[\\[\\]]", "");
-  }
-
   private static int port(String url) {
     int port = URI.create(url).getPort();
     return port == -1 ? 2379 : port;
-  }
-
-  private static Optional<URI> url(String host, int port) {
-    String literal = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
-    try {
-      return Optional.of(new URI("https", null, literal, port, null, null, null))
-          .filter(u -> u.getHost() != null);
-    } catch (URISyntaxException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.operator.etcd.client.Member;
-import java.net.URI;
-import java.net.URISyntaxException;
+import dev.mainstay.operator.etcd.client.Urls;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class Hosts {
   /** The hosts of the member's peer and client URLs, without brackets. */
   static Set<String> of(Member member) {
     return Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
-        .flatMap(url -> host(url).stream())
+        .flatMap(url -> Urls.host(url).stream())
         .collect(Collectors.toSet());
   }
 
@@ -32,7 +33,13 @@ public final class Hosts {
    * Whether this is a loopback address. Used on another machine, it leads to that machine itself.
    */
   public static boolean isLoopback(String host) {
-    return host.startsWith("127.") || host.equals("::1") || host.equals("localhost");
+    return host.equals("localhost")
+        || IpAddress.parse(host).filter(ip -> ip.inet().isLoopbackAddress()).isPresent();
+  }
+
+  /** False for a name. */
+  public static boolean isIpv6(String host) {
+    return IpAddress.parse(host).filter(ip -> ip.family() == Family.IPV6).isPresent();
   }
 
   /**
@@ -58,21 +65,14 @@ public final class Hosts {
 
   /** Whether the member tells clients to use this host. */
   static boolean advertises(Member member, String host) {
-    return member.clientUrls().stream().flatMap(url -> host(url).stream()).anyMatch(host::equals);
+    return member.clientUrls().stream()
+        .flatMap(url -> Urls.host(url).stream())
+        .anyMatch(host::equals);
   }
 
   /** kubeadm gives a member the name of its node. k3s and RKE2 add eight random hex digits. */
   static boolean namedAfter(Member member, NodeFact node) {
     return member.name().startsWith(node.name())
         && SUFFIX.matcher(member.name().substring(node.name().length())).matches();
-  }
-
-  /** The host of a URL, without brackets; empty if the URL has none. */
-  public static Optional<String> host(String url) {
-    try {
-      return Optional.ofNullable(new URI(url).getHost()).map(h -> h.replaceAll("[\\[\\]]", ""));
-    } catch (URISyntaxException e) {
-      return Optional.empty();
-    }
   }
 }

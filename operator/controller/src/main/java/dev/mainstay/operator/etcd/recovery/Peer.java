@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.quorum.Hosts;
+import dev.mainstay.operator.etcd.client.Urls;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +51,7 @@ public record Peer(
   boolean plain() {
     return !member.peerUrls().isEmpty()
         && member.peerUrls().stream()
-            .allMatch(url -> PLAIN_URL.matcher(url).matches() && Hosts.host(url).isPresent());
+            .allMatch(url -> PLAIN_URL.matcher(url).matches() && Urls.host(url).isPresent());
   }
 
   /** All peer URLs, as etcd's flags take them. */
@@ -61,7 +61,7 @@ public record Peer(
 
   /** The host of the first peer URL, without brackets. Only for a {@link #plain} member. */
   String host() {
-    return Hosts.host(member.peerUrls().getFirst()).orElseThrow();
+    return Urls.host(member.peerUrls().getFirst()).orElseThrow();
   }
 
   int peerPort() {

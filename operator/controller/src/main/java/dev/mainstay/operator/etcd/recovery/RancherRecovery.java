@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import dev.mainstay.operator.etcd.client.Urls;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -59,8 +60,7 @@ enum RancherRecovery {
    * data. The others may name the virtual IP. So all are sent to the survivor's own address.
    */
   private Step rejoin(Peer survivor, List<Peer> others) {
-    String host = survivor.host().contains(":") ? "[" + survivor.host() + "]" : survivor.host();
-    String server = "https://" + host + ":" + joinPort;
+    String server = Urls.of("https", survivor.host(), joinPort).orElseThrow().toString();
     return Step.of(
         Procedure.RETURN
             + " Then join it with empty data, as root on that node. If its unit has the flag"

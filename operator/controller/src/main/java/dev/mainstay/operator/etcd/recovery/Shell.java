@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,7 +29,7 @@ public final class Shell {
   public static Optional<String> clientUrl(Member member) {
     return member.clientUrls().stream()
         .filter(url -> url.startsWith("https://"))
-        .filter(url -> Hosts.host(url).filter(host -> !Hosts.isLoopback(host)).isPresent())
+        .filter(url -> Urls.host(url).filter(host -> !Hosts.isLoopback(host)).isPresent())
         .findFirst();
   }
 }
