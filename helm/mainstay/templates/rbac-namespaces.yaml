@@ -38,7 +38,7 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [mainstay]
-  verbs: [get, watch, patch]
+  verbs: [get, patch]
 # The Leases of kube-vip, one for each network: a planned switchover names the next holder there. They are deleted with
 # the resource, and when it changes its provider.
 - apiGroups: [coordination.k8s.io]

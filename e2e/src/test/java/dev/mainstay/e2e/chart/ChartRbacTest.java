@@ -30,7 +30,7 @@ class ChartRbacTest {
           "mainstay-system: /secrets[mainstay-status-token] get,list,watch,patch",
           "mainstay-system: /events list",
           "mainstay-system: coordination.k8s.io/leases create",
-          "mainstay-system: coordination.k8s.io/leases[mainstay] get,watch,patch",
+          "mainstay-system: coordination.k8s.io/leases[mainstay] get,patch",
           "mainstay-system: coordination.k8s.io/leases get,update,delete",
           "default: discovery.k8s.io/endpointslices list",
           "default: /services[kubernetes] get",
