@@ -1,13 +1,11 @@
 package dev.mainstay.e2e;
 
-import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.RequiresDocker;
-import dev.mainstay.e2e.lab.SecondNetwork;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -19,39 +17,24 @@ import org.junit.jupiter.api.Test;
 @RequiresDocker
 @Tag("whole")
 class KubeVipNetworksE2E {
-  private static final String NAME = "two-leases";
   private static final int PORT = 8443;
 
-  private Mainstay mainstay;
+  private TwoNetworkEndpoint endpoint;
   private KubeadmCluster cluster;
-  private SecondNetwork second;
 
   @BeforeEach
   void apply() {
-    mainstay = SharedCluster.settled();
-    cluster = mainstay.cluster();
-    second = cluster.secondNetwork();
+    endpoint = TwoNetworkEndpoint.connect(SharedCluster.settled(), "two-leases", PORT);
+    cluster = endpoint.mainstay().cluster();
     KubeVipE2E.loadImage(cluster);
-    cluster.apply(
-        """
-        apiVersion: mainstay.dev/v1alpha1
-        kind: ControlPlaneEndpoint
-        metadata: {name: %s}
-        spec:
-          provider: KubeVip
-          port: %d
-          deletionPolicy: Delete
-          virtualIPs: [{address: %s}, {address: %s}]
-          kubeVip: {lease: {durationSeconds: 5, renewDeadlineSeconds: 3, retryPeriodSeconds: 1}}
-        """
-            .formatted(NAME, PORT, cluster.virtualIp(7), second.virtualIp()));
-    awaitReady();
+    endpoint.apply(
+        "provider: KubeVip",
+        "kubeVip: {lease: {durationSeconds: 5, renewDeadlineSeconds: 3, retryPeriodSeconds: 1}}");
   }
 
   @AfterEach
   void remove() {
-    mainstay.delete(NAME);
-    second.close();
+    endpoint.remove();
   }
 
   /**
@@ -60,7 +43,7 @@ class KubeVipNetworksE2E {
    */
   @Test
   void eachAddressSurvivesLossOfItsHolder() {
-    for (String address : List.of(cluster.virtualIp(7), second.virtualIp())) {
+    for (String address : List.of(endpoint.first(), endpoint.second().virtualIp())) {
       // Given
       LabNode holder = cluster.node(cluster.kernelHolders(address, cluster.nodes()).getFirst());
       try (OutageProbe probe = OutageProbe.to(address, PORT).every(Duration.ofMillis(50)).start()) {
@@ -76,17 +59,7 @@ class KubeVipNetworksE2E {
           cluster.awaitReady(holder);
         }
       }
-      awaitReady();
+      endpoint.awaitReady("the node is back", _ -> true);
     }
-  }
-
-  private void awaitReady() {
-    mainstay.awaitEndpoint(
-        NAME,
-        "both addresses are served by three nodes",
-        LONG,
-        e ->
-            Conditions.status(e, "Ready").equals("True")
-                && "3/3".equals(e.getStatus().readyNodes()));
   }
 }

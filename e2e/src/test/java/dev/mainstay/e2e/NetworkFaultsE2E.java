@@ -36,6 +36,7 @@ class NetworkFaultsE2E {
   /** By node, Docker's interface. */
   private final Map<LabNode, String> cables = new HashMap<>();
 
+  private TwoNetworkEndpoint endpoint;
   private Mainstay mainstay;
   private KubeadmCluster cluster;
   private SecondNetwork second;
@@ -45,35 +46,25 @@ class NetworkFaultsE2E {
   void connect() {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
-    first = cluster.virtualIp(5);
-    second = cluster.secondNetwork();
+    endpoint = TwoNetworkEndpoint.connect(mainstay, NAME, PORT);
+    first = endpoint.first();
+    second = endpoint.second();
     for (LabNode node : cluster.nodes()) {
       cables.put(node, second.interfaceOf(node));
       shell(node, "ip addr flush dev " + cables.get(node));
       makeInterface(node);
     }
     KubeVipE2E.loadImage(cluster);
-    cluster.apply(
-        """
-        apiVersion: mainstay.dev/v1alpha1
-        kind: ControlPlaneEndpoint
-        metadata: {name: %s}
-        spec:
-          port: %d
-          deletionPolicy: Delete
-          virtualIPs: [{address: %s}, {address: %s}]
-          kubeVip: {lease: {durationSeconds: 15, renewDeadlineSeconds: 10, retryPeriodSeconds: 1}}
-        """
-            .formatted(NAME, PORT, first, second.virtualIp()));
+    endpoint.apply(
+        "kubeVip: {lease: {durationSeconds: 15, renewDeadlineSeconds: 10, retryPeriodSeconds: 1}}");
     awaitReady("the endpoint is installed");
   }
 
   @AfterEach
   void disconnect() {
     allowPods();
-    mainstay.delete(NAME);
+    endpoint.remove();
     everywhere("sysctl -qw net.ipv4.conf.all.arp_ignore=0; ip link del " + BRIDGE + " || true");
-    second.close();
   }
 
   @Test
@@ -220,22 +211,15 @@ class NetworkFaultsE2E {
   }
 
   private void awaitReady(String what) {
-    mainstay.awaitEndpoint(
-        NAME,
-        what + ", and three nodes are ready",
-        LONG,
-        e ->
-            isAtRest(e)
-                && Conditions.status(e, "Ready").equals("True")
-                && "3/3".equals(e.getStatus().readyNodes()));
+    endpoint.awaitReady(what, NetworkFaultsE2E::isAtRest);
     System.out.println(Instant.now() + " " + what);
   }
 
-  private static boolean isAtRest(ControlPlaneEndpoint endpoint) {
-    return Conditions.status(endpoint, "Stalled").equals("False")
-        && Conditions.find(endpoint, "Reconciling")
+  private static boolean isAtRest(ControlPlaneEndpoint now) {
+    return Conditions.status(now, "Stalled").equals("False")
+        && Conditions.find(now, "Reconciling")
             .filter(c -> c.status().equals("False"))
-            .filter(c -> endpoint.getMetadata().getGeneration().equals(c.observedGeneration()))
+            .filter(c -> now.getMetadata().getGeneration().equals(c.observedGeneration()))
             .isPresent();
   }
 

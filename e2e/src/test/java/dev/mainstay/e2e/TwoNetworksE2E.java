@@ -1,6 +1,5 @@
 package dev.mainstay.e2e;
 
-import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.AddressTimeline;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
  */
 @RequiresDocker
 class TwoNetworksE2E {
-  private static final String NAME = "networks";
   private static final int PORT = 7445;
 
   /** Setting of RHEL and related distributions. */
@@ -39,62 +37,33 @@ class TwoNetworksE2E {
   /** File on each node with its original settings. */
   private static final String SETTINGS = "/run/lab-settings";
 
-  private Mainstay mainstay;
+  private TwoNetworkEndpoint endpoint;
   private KubeadmCluster cluster;
   private SecondNetwork second;
 
   @BeforeEach
   void connect() {
-    mainstay = SharedCluster.settled();
-    cluster = mainstay.cluster();
-    second = cluster.secondNetwork();
+    endpoint = TwoNetworkEndpoint.connect(SharedCluster.settled(), "networks", PORT);
+    cluster = endpoint.mainstay().cluster();
+    second = endpoint.second();
     everywhere("sysctl -a -r 'conf.(all|eth0).(rp_filter|arp_ignore|arp_announce)' >" + SETTINGS);
   }
 
   @AfterEach
   void disconnect() {
-    mainstay.delete(NAME);
-    second.close();
+    endpoint.remove();
     everywhere("sysctl -q -p " + SETTINGS);
   }
 
   @Test
   void oneNodeHoldsEachAddressWithStrictReversePathFilter() {
-    // Given
-    set(STRICT_REVERSE_PATH);
-
-    // When
-    AddressTimeline installed = installOnBothNetworks();
-
-    // Then
-    assertThat(installed.holders()).as(installed.summary()).hasSize(1);
-    assertThat(installed.longestSharedMillis(Instant.EPOCH)).as(installed.summary()).isZero();
-
-    // And when
-    AddressTimeline moved = unplugSecondNetworkOfHolder();
-
-    // Then
-    assertThat(moved.everHeld()).as(moved.summary()).hasSize(2);
+    assertOneNodeHoldsEachAddress(STRICT_REVERSE_PATH);
   }
 
   @Tag("whole")
   @Test
   void oneNodeHoldsEachAddressWithStrictArp() {
-    // Given
-    set(STRICT_ARP);
-
-    // When
-    AddressTimeline installed = installOnBothNetworks();
-
-    // Then
-    assertThat(installed.holders()).as(installed.summary()).hasSize(1);
-    assertThat(installed.longestSharedMillis(Instant.EPOCH)).as(installed.summary()).isZero();
-
-    // And when
-    AddressTimeline moved = unplugSecondNetworkOfHolder();
-
-    // Then
-    assertThat(moved.everHeld()).as(moved.summary()).hasSize(2);
+    assertOneNodeHoldsEachAddress(STRICT_ARP);
   }
 
   /** The subnet of the first interface contains that of the second one, as with 10.0.0.0/8. */
@@ -123,31 +92,32 @@ class TwoNetworksE2E {
     }
   }
 
+  private void assertOneNodeHoldsEachAddress(String settings) {
+    // Given
+    set(settings);
+
+    // When
+    AddressTimeline installed = installOnBothNetworks();
+
+    // Then
+    assertThat(installed.holders()).as(installed.summary()).hasSize(1);
+    assertThat(installed.longestSharedMillis(Instant.EPOCH)).as(installed.summary()).isZero();
+
+    // And when
+    AddressTimeline moved = unplugSecondNetworkOfHolder();
+
+    // Then
+    assertThat(moved.everHeld()).as(moved.summary()).hasSize(2);
+  }
+
   /**
    * Installs the endpoint, asserts that clients reach both addresses, and returns which nodes had
    * the address in the second network.
    */
   private AddressTimeline installOnBothNetworks() {
     AddressWatch watch = AddressWatch.start(cluster, second.virtualIp());
-    cluster.apply(
-        """
-        apiVersion: mainstay.dev/v1alpha1
-        kind: ControlPlaneEndpoint
-        metadata: {name: %s}
-        spec:
-          port: %d
-          deletionPolicy: Delete
-          virtualIPs: [{address: %s}, {address: %s}]
-        """
-            .formatted(NAME, PORT, cluster.virtualIp(5), second.virtualIp()));
-    mainstay.awaitEndpoint(
-        NAME,
-        "both addresses are served by three nodes",
-        LONG,
-        e ->
-            Conditions.status(e, "Ready").equals("True")
-                && "3/3".equals(e.getStatus().readyNodes()));
-    try (OutageProbe first = probe(cluster.virtualIp(5));
+    endpoint.apply();
+    try (OutageProbe first = probe(endpoint.first());
         OutageProbe other = probe(second.virtualIp())) {
       Waiting.sleep(Duration.ofSeconds(3));
       for (OutageProbe probe : List.of(first, other)) {
