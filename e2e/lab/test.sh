@@ -15,7 +15,7 @@ verdict() {
   if ((status == 0)); then
     say "PASSED: format, static checks, unit tests and e2e$(skipped)"
   else
-    say "FAILED with status $status; reports: */target/surefire-reports, e2e/target/failsafe-reports"
+    say "FAILED with status $status; reports: */target/surefire-reports, e2e/target/failsafe-reports, e2e/target/failures"
   fi
 }
 trap verdict EXIT

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -38,6 +39,11 @@ class EtcdSafetyE2E {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
     mainstay.awaitSafe(SharedCluster.LONG);
+  }
+
+  @AfterAll
+  static void removeChangedCluster() {
+    SharedCluster.remove();
   }
 
   @Test
@@ -69,26 +75,22 @@ class EtcdSafetyE2E {
   @Test
   @Order(3)
   void replicasShareMetricsThatTheClientPortLacks() {
-    try {
-      // Given
-      for (LabNode node : cluster.nodes()) {
-        StaticPods.addFlags(
-            cluster, node, "etcd", "--listen-client-http-urls=https://127.0.0.1:2382");
-      }
-      await("the restarts count", s -> !s.at("/disruption/allowed").asBoolean());
-      mainstay.awaitSafe(SharedCluster.LONG);
-      LabNode any = cluster.nodes().getFirst();
-      String curl =
-          "cd /etc/kubernetes/pki/etcd; curl -sf -m 3 --cacert ca.crt --cert healthcheck-client.crt"
-              + " --key healthcheck-client.key https://127.0.0.1:%d/metrics | grep -c ^etcd_server_id";
-      assertThat(cluster.exec(any, "sh", "-c", curl.formatted(2382)).exitCode()).isZero();
-      assertThat(cluster.exec(any, "sh", "-c", curl.formatted(2379)).exitCode()).isNotZero();
-
-      // When, Then
-      assertBrokenLinkIsNamed();
-    } finally {
-      SharedCluster.remove();
+    // Given
+    for (LabNode node : cluster.nodes()) {
+      StaticPods.addFlags(
+          cluster, node, "etcd", "--listen-client-http-urls=https://127.0.0.1:2382");
     }
+    await("the restarts count", s -> !s.at("/disruption/allowed").asBoolean());
+    mainstay.awaitSafe(SharedCluster.LONG);
+    LabNode any = cluster.nodes().getFirst();
+    String curl =
+        "cd /etc/kubernetes/pki/etcd; curl -sf -m 3 --cacert ca.crt --cert healthcheck-client.crt"
+            + " --key healthcheck-client.key https://127.0.0.1:%d/metrics | grep -c ^etcd_server_id";
+    assertThat(cluster.exec(any, "sh", "-c", curl.formatted(2382)).exitCode()).isZero();
+    assertThat(cluster.exec(any, "sh", "-c", curl.formatted(2379)).exitCode()).isNotZero();
+
+    // When, Then
+    assertBrokenLinkIsNamed();
   }
 
   private void assertBrokenLinkIsNamed() {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,32 +30,34 @@ import org.junit.jupiter.api.Test;
 class InstallationE2E {
   private static final String NAME = "installation";
 
+  @AfterEach
+  void removeOwnCluster() {
+    KubeadmCluster.remove(NAME);
+  }
+
   /** Neither Argo CD nor Flux runs here, so kubectl applies the same parts in the same order. */
   @Test
   void partsOfTheGitOpsFoldersInstallMainstay() throws IOException {
     // Given
     SharedCluster.remove();
     KubeadmCluster cluster = Mainstay.threeNodes(NAME).start();
-    try {
-      // When
-      for (Path definition : files("crds/generated")) {
-        cluster.apply(Files.readString(definition));
-      }
-      cluster
-          .kubectl("create", "namespace", Mainstay.NAMESPACE)
-          .orThrow("create namespace " + Mainstay.NAMESPACE);
-      String chart = yaml(Chart.render(Map.of("crds.enabled", false, "dashboards.enabled", true)));
-      cluster.apply(chart);
-      for (Path resource : files("gitops/control-plane")) {
-        cluster.apply(Files.readString(resource).replace("172.30.0.100", cluster.virtualIp(0)));
-      }
 
-      // Then
-      Mainstay.installed(cluster).awaitSettled(3, 1, LONG);
-      assertNoDifference(cluster, chart);
-    } finally {
-      KubeadmCluster.remove(NAME);
+    // When
+    for (Path definition : files("crds/generated")) {
+      cluster.apply(Files.readString(definition));
     }
+    cluster
+        .kubectl("create", "namespace", Mainstay.NAMESPACE)
+        .orThrow("create namespace " + Mainstay.NAMESPACE);
+    String chart = yaml(Chart.render(Map.of("crds.enabled", false, "dashboards.enabled", true)));
+    cluster.apply(chart);
+    for (Path resource : files("gitops/control-plane")) {
+      cluster.apply(Files.readString(resource).replace("172.30.0.100", cluster.virtualIp(0)));
+    }
+
+    // Then
+    Mainstay.installed(cluster).awaitSettled(3, 1, LONG);
+    assertNoDifference(cluster, chart);
   }
 
   /** A tool for GitOps would apply such a difference again and again. */

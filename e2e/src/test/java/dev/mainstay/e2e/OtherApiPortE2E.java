@@ -7,6 +7,7 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,32 +15,34 @@ import org.junit.jupiter.api.Test;
 @RequiresDocker
 @Tag("whole")
 class OtherApiPortE2E {
+  private static final String NAME = "port7443";
+
+  @AfterEach
+  void remove() {
+    KubeadmCluster.remove(NAME);
+  }
+
   @Test
   void endpointServesPort6443WhereTheApiServersUseAnother() {
     // Given
     KubeadmCluster cluster =
-        KubeadmCluster.named("port7443")
+        KubeadmCluster.named(NAME)
             .controlPlaneNodes(1)
             .apiPort(7443)
             .images(Mainstay.IMAGES)
             .start();
-    try {
-      Mainstay mainstay = Mainstay.install(cluster);
+    Mainstay mainstay = Mainstay.install(cluster);
 
-      // When
-      cluster.apply(mainstay.endpointSample());
+    // When
+    cluster.apply(mainstay.endpointSample());
 
-      // Then
-      mainstay.awaitEndpoint(
-          "it is ready", LONG, e -> Conditions.status(e, "Ready").equals("True"));
-      try (OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start()) {
-        assertThat(probe.awaitQuiet(Duration.ofSeconds(2), Duration.ofSeconds(20))).isTrue();
-      }
-      assertThat(cluster.exec(cluster.node("cp-1"), "nft", "list", "tables").stdout())
-          .as("nothing is redirected")
-          .doesNotContain("mainstay_");
-    } finally {
-      KubeadmCluster.remove("port7443");
+    // Then
+    mainstay.awaitEndpoint("it is ready", LONG, e -> Conditions.status(e, "Ready").equals("True"));
+    try (OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start()) {
+      assertThat(probe.awaitQuiet(Duration.ofSeconds(2), Duration.ofSeconds(20))).isTrue();
     }
+    assertThat(cluster.exec(cluster.node("cp-1"), "nft", "list", "tables").stdout())
+        .as("nothing is redirected")
+        .doesNotContain("mainstay_");
   }
 }

@@ -3,6 +3,7 @@ package dev.mainstay.e2e;
 import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
@@ -32,18 +33,17 @@ class ProcessFaultsE2E {
   /** If keepalived had to wait for the CPU, its node could lose the address. */
   @Test
   void keepalivedRunsInRealTime() {
-    try (Scene scene = Scene.begin()) {
-      for (LabNode node : scene.cluster().nodes()) {
-        List<String> scheduling =
-            scene.cluster().faults().processes(node, KEEPALIVED).stream()
-                .map(pid -> scene.cluster().exec(node, "chrt", "-p", pid.toString()).stdout())
-                .toList();
+    KubeadmCluster cluster = SharedCluster.settled().cluster();
+    for (LabNode node : cluster.nodes()) {
+      List<String> scheduling =
+          cluster.faults().processes(node, KEEPALIVED).stream()
+              .map(pid -> cluster.exec(node, "chrt", "-p", pid.toString()).stdout())
+              .toList();
 
-        assertThat(scheduling)
-            .as("how %s schedules keepalived", node.name())
-            .isNotEmpty()
-            .allMatch(text -> text.contains("SCHED_RR") && text.contains("priority: 10"));
-      }
+      assertThat(scheduling)
+          .as("how %s schedules keepalived", node.name())
+          .isNotEmpty()
+          .allMatch(text -> text.contains("SCHED_RR") && text.contains("priority: 10"));
     }
   }
 
@@ -94,13 +94,14 @@ class ProcessFaultsE2E {
   /** Clients do not notice it, because keepalived works without the agent. */
   @Test
   void agentIsKilled() {
-    try (Scene scene = Scene.begin()) {
+    try (Scene scene = Scene.underLoad()) {
       scene.cluster().faults().killProcess(scene.holder(), "dev.mainstay.operator.agent", "KILL");
       Waiting.sleep(Duration.ofSeconds(3));
 
       OutageReport seen = scene.whole("agent killed");
 
       assertThat(seen.failed()).as(seen.summary()).isZero();
+      scene.assertAddressStayed();
       assertThat(scene.mainstay().holder()).isEqualTo(scene.holder());
     }
   }

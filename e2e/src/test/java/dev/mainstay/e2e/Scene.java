@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.AddressTimeline;
 import dev.mainstay.e2e.lab.AddressWatch;
+import dev.mainstay.e2e.lab.Evidence;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.NeighbourWatch;
@@ -182,6 +183,14 @@ final class Scene implements AutoCloseable {
     return Objects.requireNonNull(timeline, "the scene is not over").everHeld();
   }
 
+  /** Asserts that no kernel ever lost the address, or got it. Works only after {@link #whole}. */
+  void assertAddressStayed() {
+    AddressTimeline seen = Objects.requireNonNull(timeline, "the scene is not over");
+    assertThat(seen.changes())
+        .as(seen.summary())
+        .allMatch(change -> change.present() == change.node().equals(holder.name()));
+  }
+
   /** Returns the failures that a move of the address does not explain. */
   List<Attempt> lostForNoReason(OutageReport seen) {
     List<Instant> moves = neighbour.stop();
@@ -203,6 +212,7 @@ final class Scene implements AutoCloseable {
     probe.close();
     neighbour.close();
     if (timeline == null) {
+      Evidence.keep(); // the repair would hide the state in which the test failed
       System.out.println(
           "the scene broke off, every fault is mended for the next one; address: "
               + addresses.stop().summary());

@@ -119,6 +119,7 @@ public final class ClusterBuilder {
       LOG.info("lab {}: ready after {} s", name, seconds(started));
       return cluster;
     } catch (RuntimeException e) {
+      Evidence.keep();
       // A cluster with keepRunning() stays for inspection. The next start removes it.
       if (!keepRunning) {
         NodeContainers.remove(name);

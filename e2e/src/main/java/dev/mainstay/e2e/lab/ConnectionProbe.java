@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,7 +26,7 @@ public final class ConnectionProbe implements AutoCloseable {
   private final InetSocketAddress target;
   private final long paceNanos;
   private final AtomicInteger connections = new AtomicInteger();
-  private final AtomicInteger failed = new AtomicInteger();
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -31,6 +34,8 @@ public final class ConnectionProbe implements AutoCloseable {
   public ConnectionProbe(String address, int port, Duration pace) {
     this.target = new InetSocketAddress(address, port);
     this.paceNanos = pace.toNanos();
+    Evidence.add(
+        "failed-connections-%s-%d.txt".formatted(address, port), () -> String.join("\n", failures));
     Thread.ofPlatform().name("connection-probe").daemon().start(this::run);
   }
 
@@ -50,7 +55,7 @@ public final class ConnectionProbe implements AutoCloseable {
     try (Socket socket = new Socket()) {
       socket.connect(target, TIMEOUT_MILLIS);
     } catch (IOException e) {
-      failed.incrementAndGet();
+      failures.add(Instant.now() + " " + e);
     }
   }
 
@@ -61,7 +66,7 @@ public final class ConnectionProbe implements AutoCloseable {
 
   /** Number of failed connections so far. */
   public int failed() {
-    return failed.get();
+    return failures.size();
   }
 
   @Override

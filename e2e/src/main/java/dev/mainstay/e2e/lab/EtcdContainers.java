@@ -3,11 +3,9 @@ package dev.mainstay.e2e.lab;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Creates and removes the containers of an {@link ExternalEtcd}. They have the cluster's label, so
@@ -46,21 +44,7 @@ final class EtcdContainers {
 
   /** Returns the last lines of a member's log, for error messages. */
   static String lastLines(EtcdMember member) {
-    var output = new Output();
-    try (output) {
-      LabDocker.client()
-          .logContainerCmd(member.containerId())
-          .withStdOut(true)
-          .withStdErr(true)
-          .withTail(10)
-          .exec(output)
-          .awaitCompletion(5, TimeUnit.SECONDS);
-    } catch (IOException e) {
-      return "Docker's answer broke off: " + e.getMessage();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return output.result(0).stderr(); // where etcd logs
+    return LabDocker.logs(member.containerId(), 10).stderr(); // where etcd logs
   }
 
   /** Removes all members of an etcd with their data. Does nothing if there are none. */

@@ -2,6 +2,7 @@ package dev.mainstay.e2e.lab;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs etcdctl on a control-plane node with kubeadm's client certificate. */
@@ -13,17 +14,18 @@ public final class Etcdctl {
 
   /** Runs a command against the member on this node, for at most 30 s. */
   public static ExecResult run(KubeadmCluster cluster, LabNode node, String... command) {
-    return cluster.exec(
-        node,
-        LIMIT,
-        Stream.concat(
-                Stream.of(
-                    "etcdctl",
-                    "--endpoints=https://127.0.0.1:2379",
-                    "--cacert=" + PKI + "ca.crt",
-                    "--cert=" + PKI + "healthcheck-client.crt",
-                    "--key=" + PKI + "healthcheck-client.key"),
-                Arrays.stream(command))
-            .toArray(String[]::new));
+    return cluster.exec(node, LIMIT, commandLine(command).toArray(String[]::new));
+  }
+
+  static List<String> commandLine(String... command) {
+    return Stream.concat(
+            Stream.of(
+                "etcdctl",
+                "--endpoints=https://127.0.0.1:2379",
+                "--cacert=" + PKI + "ca.crt",
+                "--cert=" + PKI + "healthcheck-client.crt",
+                "--key=" + PKI + "healthcheck-client.key"),
+            Arrays.stream(command))
+        .toList();
   }
 }

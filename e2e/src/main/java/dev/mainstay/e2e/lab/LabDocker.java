@@ -151,6 +151,25 @@ final class LabDocker {
     }
   }
 
+  /** Returns the last lines that the first process of a running or stopped container wrote. */
+  static ExecResult logs(String containerId, int lines) {
+    var output = new Output();
+    try (output) {
+      client()
+          .logContainerCmd(containerId)
+          .withStdOut(true)
+          .withStdErr(true)
+          .withTail(lines)
+          .exec(output)
+          .awaitCompletion(5, TimeUnit.SECONDS);
+    } catch (IOException e) {
+      return new ExecResult(1, "", "Docker's answer broke off: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return output.result(0);
+  }
+
   static boolean hasImage(String image) {
     try {
       client().inspectImageCmd(image).exec();

@@ -21,7 +21,7 @@ final class LabFiles {
     }
   }
 
-  private static Path directory() {
+  static Path directory() {
     Path start = Path.of("").toAbsolutePath();
     for (Path dir = start; dir != null; dir = dir.getParent()) {
       if (Files.exists(dir.resolve("e2e/lab/setup.sh"))) {

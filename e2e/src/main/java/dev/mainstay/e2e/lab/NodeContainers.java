@@ -181,14 +181,14 @@ final class NodeContainers {
   /** Returns the nodes of a cluster, sorted by index. */
   static List<LabNode> find(String cluster) {
     return containers(CLUSTER + "=" + cluster).stream()
-        .filter(c -> c.getLabels().containsKey(NODE))
+        .filter(NodeContainers::isNode)
         .map(
             c ->
                 new LabNode(
                     label(c, NODE),
                     label(c, ADDRESS),
                     Integer.parseInt(label(c, INDEX)),
-                    Boolean.parseBoolean(label(c, CONTROL_PLANE)),
+                    isControlPlane(c),
                     c.getId()))
         .sorted(Comparator.comparingInt(LabNode::index))
         .toList();
@@ -216,6 +216,19 @@ final class NodeContainers {
             .toList();
     names.forEach(NodeContainers::remove);
     return names;
+  }
+
+  /** Returns all containers that this process has created for its clusters. */
+  static List<Container> ours() {
+    return containers(OWNER + "=" + Owner.self());
+  }
+
+  static boolean isNode(Container container) {
+    return container.getLabels().containsKey(NODE);
+  }
+
+  static boolean isControlPlane(Container container) {
+    return Boolean.parseBoolean(label(container, CONTROL_PLANE));
   }
 
   private static List<Container> containers(String label) {

@@ -4,7 +4,9 @@ import dev.mainstay.e2e.lab.OutageReport.Attempt;
 import dev.mainstay.e2e.lab.OutageReport.Failure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,6 +137,7 @@ public final class OutageProbe implements AutoCloseable {
         }
       }
       var probe = new OutageProbe(attempt, pace, timeout);
+      Evidence.add("probe-%s-%d.txt".formatted(address, port), probe::record);
       probe.pacer.start();
       probe.awaitCalm(calmLimit);
       return probe;
@@ -204,6 +208,22 @@ public final class OutageProbe implements AutoCloseable {
   /** Returns a report about all finished attempts so far. */
   public OutageReport report() {
     return OutageReport.of(List.copyOf(attempts), Duration.ofNanos(lateNanos.get()).toMillis());
+  }
+
+  /** Returns a line for each finished attempt, and the summary. */
+  private String record() {
+    return attempts.stream()
+            .sorted(Comparator.comparing(Attempt::start))
+            .map(
+                a ->
+                    a.start()
+                        + " "
+                        + a.took().toMillis()
+                        + " ms "
+                        + Objects.toString(a.failure(), "ok")
+                        + "\n")
+            .collect(Collectors.joining())
+        + report().summary();
   }
 
   /** Stops the probe, waits for the running attempts, and returns the report. */

@@ -17,11 +17,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Skips a test class if no Docker engine answers or if the lab's image is missing, and prints the
- * reason. With {@code MAINSTAY_E2E=required} in the environment the class runs and fails instead.
+ * reason. With {@code MAINSTAY_E2E=required} in the environment the class runs and fails instead. A
+ * failed test keeps its {@link Evidence}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(RequiresDocker.Condition.class)
+@ExtendWith({RequiresDocker.Condition.class, KeepEvidence.class})
 public @interface RequiresDocker {
 
   /** Checks the requirements for each class. The reason is printed only once per process. */

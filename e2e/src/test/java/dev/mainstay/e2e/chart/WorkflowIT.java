@@ -8,28 +8,26 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The workflow that makes releases. It never ran, so at least its text is checked. */
+/** The workflows for GitHub. They never ran, so at least their text is checked. */
 @RequiresDocker
 class WorkflowIT {
-  private final String workflow = workflow();
-
-  @Test
-  void workflowHasNoMistake() {
-    assertThat(Checks.actionlint(workflow)).isEmpty();
+  @ParameterizedTest
+  @ValueSource(strings = {"release.yaml", "test.yaml"})
+  void workflowHasNoMistake(String file) throws IOException {
+    assertThat(Checks.actionlint(workflow(file))).isEmpty();
   }
 
   @Test
-  void mistakeIsFound() {
-    assertThat(Checks.actionlint(workflow.replace("matrix.runner", "matrix.machine")))
-        .contains("machine");
+  void mistakeIsFound() throws IOException {
+    String wrong = workflow("release.yaml").replace("matrix.runner", "matrix.machine");
+
+    assertThat(Checks.actionlint(wrong)).contains("machine");
   }
 
-  private static String workflow() {
-    try {
-      return Files.readString(Checkout.root().resolve(".github/workflows/release.yaml"));
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
+  private static String workflow(String file) throws IOException {
+    return Files.readString(Checkout.root().resolve(".github/workflows").resolve(file));
   }
 }
