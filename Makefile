@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test e2e-all e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images push push-chart bundle release test e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -23,10 +23,13 @@ release: ## write image, chart, CRDs and lists into dist/: make release VERSION=
 	@bash operator/images/release.sh "$(VERSION)" "$(REGISTRY)"
 
 test: ## everything CI runs: set this machine up, build, unit tests, e2e in a real cluster
-	@bash $(LAB)/test.sh
+	@bash $(LAB)/parts.sh --quick bash $(LAB)/test.sh
 
-e2e-all: ## every e2e, also those that take minutes each: the whole fault suite; about two and a half hours
-	@bash $(LAB)/setup.sh all && bash $(LAB)/setup.sh etcd-previous && bash $(LAB)/setup.sh peers && bash $(LAB)/setup.sh browser && bash $(LAB)/setup.sh helm4 && bash $(LAB)/previous.sh && bash $(LAB)/test.sh -De2e.left-out=
+e2e-all: ## every e2e, in parts of at most 30 minutes; hours, goes on where it was stopped (PART=name runs one of e2e/parts.txt)
+	@bash $(LAB)/parts.sh $(PART)
+
+e2e-status: ## show which parts of e2e-all have passed on this code
+	@bash $(LAB)/parts.sh --table
 
 e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with another Kubernetes: make e2e-version KUBERNETES=1.31.14
 	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh kubernetes "$(KUBERNETES)" && bash $(LAB)/setup.sh helm4

@@ -15,6 +15,7 @@
   <properties>
     <!-- Scenarios that take minutes each; make e2e-all runs them too. -->
     <e2e.left-out>whole</e2e.left-out>
+    <e2e.limit-seconds>10800</e2e.limit-seconds>
   </properties>
 
   <dependencies>
@@ -103,7 +104,7 @@
           <runOrder>reversealphabetical</runOrder>
           <excludedGroups>${e2e.left-out}</excludedGroups>
           <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-          <forkedProcessTimeoutInSeconds>10800</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>${e2e.limit-seconds}</forkedProcessTimeoutInSeconds>
           <environmentVariables>
             <!-- The helper image that cleans up cannot be pulled everywhere; the lab cleans by label. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bash e2e/lab/setup.sh [engine|base|images|toolbox|kube-vip|peers|etcd-previous|browser|helm4|kubernetes VERSION|all]: what the lab needs on this machine. Can be repeated.
+# bash e2e/lab/setup.sh [engine|base|images|toolbox|kube-vip|peers|etcd-previous|browser|helm4|previous|kubernetes VERSION|all]: what the lab needs on this machine. Can be repeated.
 #   engine  a Docker engine: found, or Debian's installed and started (root); else exit 3 with what is missing
 #   base    debian:trixie-slim, the only base image: present, pulled, or made with debootstrap
 #   images  Kubernetes, etcd and Helm from Go modules, the node image, kubectl and helm for the host
@@ -9,13 +9,14 @@
 #   etcd-previous  etcd of the minor version before the nodes', on top of images (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
+#   previous  chart and image of the previous version of Mainstay (for make e2e-all)
 #   kubernetes VERSION  nodes with another version, on top of images; tests use them with MAINSTAY_KUBERNETES=VERSION
 #   all     engine, base, images
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 case ${1:-all} in
-  engine | base) bash "$LAB/$1.sh" ;;
+  engine | base | previous) bash "$LAB/$1.sh" ;;
   images) bash "$LAB/base.sh" && bash "$LAB/images.sh" ;;
   toolbox) bash "$LAB/base.sh" && bash "$LAB/images.sh" toolbox ;;
   kube-vip | peers | etcd-previous | browser | helm4 | kubernetes) bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@" ;;
@@ -26,7 +27,7 @@ case ${1:-all} in
     say "lab: ready"
     ;;
   *)
-    sed -n '2,13s/^# //p' "${BASH_SOURCE[0]}" >&2
+    sed -n '2,14s/^# //p' "${BASH_SOURCE[0]}" >&2
     exit 2
     ;;
 esac
