@@ -215,7 +215,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private void remind(Snapshot seen, Memory memory) {
     memory
         .reminders
-        .due(Reminders.late(seen.writtenVrrp(), seen.running()))
+        .due(Reminders.late(seen.nodeConfigs(), seen.running()))
         .forEach(node -> applier.nudge(seen, node));
   }
 
@@ -283,7 +283,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       return next.instead(numbersTaken(seen.name(), other.get()));
     }
     applier.apply(seen, memory, settings, plan.allocation(), wanted, outcome.step());
-    if (outcome.step() instanceof Step.WriteVrrp w && seen.former().kubeVip() == null) {
+    if (outcome.step() instanceof Step.WriteConfig w && seen.former().kubeVip() == null) {
       adopted(seen, w.node());
     }
     return outcome;

@@ -105,7 +105,7 @@ final class DataPlane {
   /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
   ChildSettings settings(Snapshot seen, EndpointPlan plan) {
     Set<String> seated = new TreeSet<>(plan.candidates());
-    seated.addAll(seen.writtenVrrp().keySet());
+    seated.addAll(seen.nodeConfigs().keySet());
     return settings(seen, plan.slot(), seated);
   }
 
@@ -137,7 +137,7 @@ final class DataPlane {
    */
   private static boolean runsKeepalived(Snapshot seen) {
     return seen.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
-        || seen.writtenVrrp().values().stream()
+        || seen.nodeConfigs().values().stream()
             .anyMatch(
                 text ->
                     seen.addresses().stream()

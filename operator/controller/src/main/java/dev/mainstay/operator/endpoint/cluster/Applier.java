@@ -71,7 +71,7 @@ public final class Applier {
       Allocation allocation,
       Map<Component, Workload> wanted,
       Step step) {
-    if (NodeHead.keepsAny(snapshot.writtenVrrp())) {
+    if (NodeHead.keepsAny(snapshot.nodeConfigs())) {
       memory.providerChanged = snapshot.now();
     }
     switch (step) {
@@ -90,15 +90,15 @@ public final class Applier {
         log(snapshot, r.node(), "pod %s deleted, its replacement takes the new template", r.pod());
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
-      case Step.WriteVrrp w -> {
+      case Step.WriteConfig w -> {
         if (!NodeHead.runsVrrp(w.text())) {
           leases.giveBack(snapshot.name());
         }
-        writeVrrp(snapshot, settings, allocation, Map.of(w.node(), w.text()));
+        writeConfigs(snapshot, settings, allocation, Map.of(w.node(), w.text()));
       }
-      case Step.RestoreVrrp r -> writeVrrp(snapshot, settings, allocation, r.texts());
-      case Step.RemoveVrrp r -> {
-        Map<String, String> files = new TreeMap<>(snapshot.writtenVrrp());
+      case Step.RestoreConfigs r -> writeConfigs(snapshot, settings, allocation, r.texts());
+      case Step.RemoveConfig r -> {
+        Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
         files.remove(r.node());
         log(snapshot, r.node(), "keepalived configuration taken away%s", "");
         String key = ConfigMaps.vipKey(r.node());
@@ -144,9 +144,9 @@ public final class Applier {
     }
   }
 
-  private void writeVrrp(
+  private void writeConfigs(
       Snapshot snapshot, ChildSettings settings, Allocation allocation, Map<String, String> texts) {
-    Map<String, String> files = new TreeMap<>(snapshot.writtenVrrp());
+    Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
     files.putAll(texts);
     texts.forEach(
         (node, text) ->
@@ -189,7 +189,7 @@ public final class Applier {
       Map<Component, Workload> wanted,
       Component component) {
     if (component.equals(Component.VIP)) {
-      if (replaced(snapshot, ConfigMaps.vip(settings, snapshot.writtenVrrp(), text(allocation)))
+      if (replaced(snapshot, ConfigMaps.vip(settings, snapshot.nodeConfigs(), text(allocation)))
           .isEmpty()) {
         return;
       }

@@ -121,7 +121,7 @@ public final class Gatherer {
         .configMaps
         .list(c -> labelled(c, name))
         .forEach(c -> configMaps.put(c.getMetadata().getName(), c));
-    Map<String, String> written = writtenVrrp(configMaps.get(Names.vip(name)));
+    Map<String, String> written = nodeConfigs(configMaps.get(Names.vip(name)));
     Instant now = clock.instant();
     EndpointView view = probes.observer().view(name);
     Set<IpAddress> served = served(addresses, written.values(), daemonSets.values(), view);
@@ -228,7 +228,7 @@ public final class Gatherer {
     return names;
   }
 
-  static Map<String, String> writtenVrrp(@Nullable ConfigMap config) {
+  static Map<String, String> nodeConfigs(@Nullable ConfigMap config) {
     Map<String, String> byNode = new HashMap<>();
     if (config != null && config.getData() != null) {
       config

@@ -49,7 +49,7 @@ final class Precedence {
     return sources
         .configMaps
         .list(config -> config.getMetadata().getName().equals(name))
-        .flatMap(config -> Gatherer.writtenVrrp(config).values().stream())
+        .flatMap(config -> Gatherer.nodeConfigs(config).values().stream())
         .anyMatch(text -> NodeHead.names(text, address));
   }
 }

@@ -129,12 +129,12 @@ public final class Remover {
     Removal.State state = state(seen, age);
     Removal.Action action = Removal.next(state);
     return switch (action) {
-      case Removal.Action.StopVrrp s -> {
+      case Removal.Action.RemoveConfigs s -> {
         state.holders().stream()
             .filter(s.nodes()::contains)
             .forEach(node -> memory.lastHolder = node);
         memory.kept = kept(seen);
-        stopVrrp(seen, settings, s.nodes(), s.mayKeep() ? kept(seen) : Set.of());
+        removeConfigs(seen, settings, s.nodes(), s.mayKeep() ? kept(seen) : Set.of());
         yield Optional.of(
             "Removing: keepalived of %s is told to stop.".formatted(String.join(", ", s.nodes())));
       }
@@ -157,12 +157,12 @@ public final class Remover {
 
   /** Also before it runs, while an agent keeps the address for it. */
   private static boolean kubeVipMoves(Snapshot seen) {
-    return seen.runsFurther() || NodeHead.keepsAny(seen.writtenVrrp());
+    return seen.runsFurther() || NodeHead.keepsAny(seen.nodeConfigs());
   }
 
-  private void stopVrrp(
+  private void removeConfigs(
       Snapshot seen, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
-    Map<String, String> left = new TreeMap<>(seen.writtenVrrp());
+    Map<String, String> left = new TreeMap<>(seen.nodeConfigs());
     left.keySet().removeAll(nodes);
     log(seen, "keepalived is told to stop on " + String.join(", ", nodes));
     applier.apply(ConfigMaps.vipOnRemoval(settings, left, applier.text(seen.allocation()), kept));
@@ -258,7 +258,7 @@ public final class Remover {
       }
     }
     return new Removal.State(
-        seen.writtenVrrp().keySet(),
+        seen.nodeConfigs().keySet(),
         holders,
         running,
         seen.daemonSets().keySet(),

@@ -48,7 +48,7 @@ public final class ServedSpec {
 
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
   private static List<VirtualIP> virtualIps(Snapshot seen) {
-    String texts = String.join("", seen.writtenVrrp().values());
+    String texts = String.join("", seen.nodeConfigs().values());
     return seen.planes().given().stream()
         .sorted()
         .sorted(Comparator.comparingInt(address -> texts.indexOf(" address=" + address + "/")))

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusals by component, why the API server refuses its pods; asked only while one is
  *     missing
  * @param configMaps of this endpoint, by name
- * @param writtenVrrp by node, the keepalived.conf that the ConfigMap has for it
+ * @param nodeConfigs by node, the text of the {@code NodeConfig} that the ConfigMap has for it
  * @param served virtual IPs that this endpoint serves already, also if an earlier resource of the
  *     same name began it
  * @param planes what runs, which may differ from the spec
@@ -66,7 +66,7 @@ public record Snapshot(
     List<Pod> pods,
     Map<Component, String> refusals,
     Map<String, ConfigMap> configMaps,
-    Map<String, String> writtenVrrp,
+    Map<String, String> nodeConfigs,
     Set<IpAddress> served,
     DataPlanes planes,
     Allocation allocation,
@@ -226,7 +226,7 @@ public record Snapshot(
 
   /** Whether a node's configuration names the virtual IP. Until then nobody should have it. */
   public boolean isConfigured(IpAddress address) {
-    return writtenVrrp.values().stream().anyMatch(text -> NodeHead.names(text, address));
+    return nodeConfigs.values().stream().anyMatch(text -> NodeHead.names(text, address));
   }
 
   /** Whether a program other than keepalived moves the virtual IPs, or is about to. */

@@ -21,12 +21,12 @@ public final class KeepalivedProvider implements Provider {
   public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
     Map<String, String> running = seen.running();
     boolean confirmed =
-        seen.writtenVrrp().entrySet().stream()
+        seen.nodeConfigs().entrySet().stream()
             .filter(written -> seen.ready(written.getKey()))
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =
-        NodeTexts.of(plan, seen.generation(), seen.writtenVrrp(), confirmed);
-    boolean changes = !Predecessor.of(seen).isEmpty() || NodeHead.keepsAny(seen.writtenVrrp());
+        NodeTexts.of(plan, seen.generation(), seen.nodeConfigs(), confirmed);
+    boolean changes = !Predecessor.of(seen).isEmpty() || NodeHead.keepsAny(seen.nodeConfigs());
     if (changes) {
       return NodeTexts.awaiting(texts, 0);
     }

@@ -46,7 +46,7 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
   @Override
   public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
     return NodeTexts.of(
-        plan, seen.generation(), seen.writtenVrrp(), Map.of(), 1000 * bgp.holdTimeSeconds());
+        plan, seen.generation(), seen.nodeConfigs(), Map.of(), 1000 * bgp.holdTimeSeconds());
   }
 
   @Override

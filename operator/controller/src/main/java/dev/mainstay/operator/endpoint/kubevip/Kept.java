@@ -24,7 +24,7 @@ final class Kept {
    */
   static Map<String, Set<IpAddress>> of(Snapshot seen, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
-    seen.writtenVrrp()
+    seen.nodeConfigs()
         .forEach(
             (node, text) -> {
               Set<IpAddress> addresses = new TreeSet<>();
@@ -53,7 +53,7 @@ final class Kept {
 
   /** Nodes that still run keepalived on the network of this address. */
   private static List<String> keepaliveds(Snapshot seen, Connectivity links, IpAddress address) {
-    return seen.writtenVrrp().entrySet().stream()
+    return seen.nodeConfigs().entrySet().stream()
         .filter(entry -> NodeHead.runsVrrp(entry.getValue()))
         .map(Map.Entry::getKey)
         .filter(node -> !links.isOffline(node, address))

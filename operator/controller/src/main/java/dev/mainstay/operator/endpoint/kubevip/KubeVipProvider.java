@@ -60,7 +60,7 @@ public final class KubeVipProvider implements Provider {
     return NodeTexts.of(
         plan,
         seen.generation(),
-        seen.writtenVrrp(),
+        seen.nodeConfigs(),
         Kept.of(seen, Connectivity.of(seen, plan)),
         takeoverMillis(lease));
   }
@@ -87,7 +87,7 @@ public final class KubeVipProvider implements Provider {
       holding.put(group.component(), nodes);
     }
     Set<String> former = new TreeSet<>();
-    seen.writtenVrrp()
+    seen.nodeConfigs()
         .forEach(
             (node, text) -> {
               if (plan.instances().stream().anyMatch(i -> NodeHead.runsVrrp(text, i.address()))) {
@@ -112,10 +112,10 @@ public final class KubeVipProvider implements Provider {
    */
   @Override
   public Optional<Step> release(RolloutState s, SwitchoverRun run) {
-    if (!s.runs(run.to(), s.writtenVrrp().getOrDefault(run.to(), ""))) {
+    if (!s.runs(run.to(), s.nodeConfigs().getOrDefault(run.to(), ""))) {
       return Optional.empty(); // it does not answer for the addresses yet
     }
-    Map<IpAddress, Integer> networks = Networks.given(s.writtenVrrp().values());
+    Map<IpAddress, Integer> networks = Networks.given(s.nodeConfigs().values());
     Set<Integer> moving =
         IpAddress.parseAll(run.addresses()).stream()
             .flatMap(address -> Stream.ofNullable(networks.get(address)))

@@ -55,7 +55,7 @@ final class LeaseRepair {
     this.seen = seen;
     this.state = state;
     this.memory = memory;
-    this.groups = Group.of(plan, state.wantedVrrp());
+    this.groups = Group.of(plan, state.wantedConfigs());
     this.links = Connectivity.of(seen, plan);
   }
 

@@ -47,7 +47,7 @@ final class Objections {
 
   private static Verdict leased(Snapshot seen) {
     String subject = subject(seen);
-    if (Networks.of(seen.plan(), seen.writtenVrrp().values()).values().stream()
+    if (Networks.of(seen.plan(), seen.nodeConfigs().values()).values().stream()
         .anyMatch(network -> network >= PortSlot.NETWORKS)) {
       return refused(
           "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."

@@ -124,7 +124,7 @@ public final class ColdStart {
     return switch (of(seen).truth()) {
       case TRUE -> false;
       case FALSE -> true;
-      case UNKNOWN -> AddressLifetime.wasNeeded(seen.writtenVrrp().values());
+      case UNKNOWN -> AddressLifetime.wasNeeded(seen.nodeConfigs().values());
     };
   }
 

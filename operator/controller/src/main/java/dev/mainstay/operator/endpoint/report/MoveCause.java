@@ -102,7 +102,7 @@ final class MoveCause {
 
   /** What had the address on the old holder. */
   private static String program(Transition move, Snapshot seen) {
-    String text = seen.writtenVrrp().getOrDefault(String.valueOf(move.from()), "");
+    String text = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
     return text.isEmpty() || NodeHead.runsVrrp(text) ? "Keepalived" : "KubeVip";
   }
 

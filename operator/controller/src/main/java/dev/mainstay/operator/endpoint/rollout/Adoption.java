@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Comparator;
@@ -54,7 +54,7 @@ final class Adoption {
             text.formatted(address.getKey(), String.join(", ", address.getValue()), node));
       }
     }
-    return new WriteVrrp(node, Peers.wanted(s, node));
+    return new WriteConfig(node, Peers.wanted(s, node));
   }
 
   /** Waits if everything is ready, but another program has the address. */

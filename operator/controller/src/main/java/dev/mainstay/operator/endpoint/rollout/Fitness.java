@@ -103,7 +103,7 @@ final class Fitness {
       return "node " + node + " gives no status";
     }
     if (!component.balances()) {
-      return holding.contains(component) && seen.writtenVrrp().containsKey(node) ? unfit(node) : "";
+      return holding.contains(component) && seen.nodeConfigs().containsKey(node) ? unfit(node) : "";
     }
     NodeReport.LoadBalancer twin =
         report.loadBalancers().get(component.equals(Component.LB_A) ? "a" : "b");

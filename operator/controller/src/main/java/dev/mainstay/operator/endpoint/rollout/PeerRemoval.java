@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Step.Cause;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Map;
@@ -28,12 +28,12 @@ final class PeerRemoval {
 
   static Optional<Step> leaversStopped(RolloutState s) {
     // An empty plan never removes the last configuration. Only deleting the resource does.
-    if (s.wantedVrrp().isEmpty()) {
+    if (s.wantedConfigs().isEmpty()) {
       return Optional.empty();
     }
     Optional<String> leaver =
-        s.writtenVrrp().keySet().stream()
-            .filter(node -> !s.wantedVrrp().containsKey(node) || moved(s, node))
+        s.nodeConfigs().keySet().stream()
+            .filter(node -> !s.wantedConfigs().containsKey(node) || moved(s, node))
             .sorted(s.holdersLast())
             .findFirst();
     Optional<Step> stays = leaver.flatMap(node -> mayNotMove(s, node));
@@ -42,17 +42,17 @@ final class PeerRemoval {
     }
     // If other nodes also have all addresses of this node, there is nothing to hand over.
     if (leaver.isEmpty() || !s.soleHolders().contains(leaver.get())) {
-      return leaver.map(RemoveVrrp::new);
+      return leaver.map(RemoveConfig::new);
     }
     if (ProviderChange.isPending(s)) {
       return Optional.empty(); // afterwards another node can take the addresses over
     }
     boolean relieved =
-        s.writtenVrrp().keySet().stream()
+        s.nodeConfigs().keySet().stream()
             .anyMatch(
                 node ->
                     !node.equals(leaver.get())
-                        && s.wantedVrrp().containsKey(node)
+                        && s.wantedConfigs().containsKey(node)
                         && s.participates(node));
     return Optional.of(
         relieved
@@ -70,10 +70,10 @@ final class PeerRemoval {
    * is updated in place, because no other node could hold the address.
    */
   private static boolean moved(RolloutState s, String node) {
-    if (s.writtenVrrp().size() < 2) {
+    if (s.nodeConfigs().size() < 2) {
       return false;
     }
-    Map<String, String> written = places(s.writtenVrrp().getOrDefault(node, ""));
+    Map<String, String> written = places(s.nodeConfigs().getOrDefault(node, ""));
     return places(Peers.wanted(s, node)).entrySet().stream()
         .anyMatch(
             place ->
@@ -86,7 +86,7 @@ final class PeerRemoval {
    * others would no longer know it.
    */
   private static Optional<Step> mayNotMove(RolloutState s, String node) {
-    return s.wantedVrrp().containsKey(node)
+    return s.wantedConfigs().containsKey(node)
         ? Peers.silent(s)
             .map(
                 down ->
@@ -119,12 +119,12 @@ final class PeerRemoval {
                     .map(RolloutState.Pod::node)
                     .filter(n -> !s.nodes().containsKey(n)),
                 s.nodes().entrySet().stream()
-                    .filter(n -> n.getValue().runsVrrp())
+                    .filter(n -> n.getValue().hasConfig())
                     .map(Map.Entry::getKey)
                     // A node that runs its wanted configuration does not leave. Somebody deleted
                     // the configuration from the ConfigMap, and it will be restored.
                     .filter(n -> !s.runs(n, Peers.wanted(s, n))))
-            .filter(n -> !s.writtenVrrp().containsKey(n))
+            .filter(n -> !s.nodeConfigs().containsKey(n))
             .sorted()
             .findFirst();
     return node.map(

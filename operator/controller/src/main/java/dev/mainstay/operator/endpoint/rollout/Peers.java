@@ -2,9 +2,9 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
-import dev.mainstay.operator.endpoint.rollout.Step.RestoreVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RestoreConfigs;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.Map;
@@ -21,36 +21,36 @@ final class Peers {
 
   /** Restores the ConfigMap if somebody deleted it while nodes still run what it had. */
   static Optional<Step> lostRestored(RolloutState s) {
-    if (!s.writtenVrrp().isEmpty()) {
+    if (!s.nodeConfigs().isEmpty()) {
       return Optional.empty();
     }
     Map<String, String> lost = new TreeMap<>();
-    s.wantedVrrp()
+    s.wantedConfigs()
         .forEach(
             (node, text) -> {
               Node seen = s.nodes().get(node);
-              if (seen != null && seen.runsVrrp()) {
+              if (seen != null && seen.hasConfig()) {
                 lost.put(node, text);
               }
             });
-    return lost.isEmpty() ? Optional.empty() : Optional.of(new RestoreVrrp(lost));
+    return lost.isEmpty() ? Optional.empty() : Optional.of(new RestoreConfigs(lost));
   }
 
   /** Takes back the right to preempt from the target of a switchover that is over. */
   static Optional<Step> takersSettled(RolloutState s) {
-    return s.writtenVrrp().keySet().stream()
-        .filter(node -> SwitchoverText.takes(s.writtenVrrp().getOrDefault(node, "")))
+    return s.nodeConfigs().keySet().stream()
+        .filter(node -> SwitchoverText.takes(s.nodeConfigs().getOrDefault(node, "")))
         .sorted()
         .findFirst()
         .map(
             node ->
-                new WriteVrrp(
-                    node, SwitchoverText.settled(s.writtenVrrp().getOrDefault(node, ""))));
+                new WriteConfig(
+                    node, SwitchoverText.settled(s.nodeConfigs().getOrDefault(node, ""))));
   }
 
   /** A member that is down, so that it cannot learn who the other members are. */
   static Optional<String> silent(RolloutState s) {
-    return s.writtenVrrp().keySet().stream()
+    return s.nodeConfigs().keySet().stream()
         .filter(node -> s.nodes().containsKey(node) && !s.up(node))
         .sorted()
         .findFirst();
@@ -91,8 +91,8 @@ final class Peers {
 
   /** Nodes that have a configuration and keep one, holders last. */
   static List<String> members(RolloutState s) {
-    return s.writtenVrrp().keySet().stream()
-        .filter(s.wantedVrrp()::containsKey)
+    return s.nodeConfigs().keySet().stream()
+        .filter(s.wantedConfigs()::containsKey)
         .sorted(s.holdersLast())
         .toList();
   }
@@ -109,17 +109,17 @@ final class Peers {
   }
 
   private static boolean isCurrent(RolloutState s, String node) {
-    return wanted(s, node).equals(s.writtenVrrp().get(node));
+    return wanted(s, node).equals(s.nodeConfigs().get(node));
   }
 
   static String wanted(RolloutState s, String node) {
-    return s.wantedVrrp().getOrDefault(node, "");
+    return s.wantedConfigs().getOrDefault(node, "");
   }
 
   /** Waits if a node does not run its written configuration yet. */
   static Optional<Step> unconfirmed(RolloutState s, String node) {
     Node seen = s.nodes().get(node);
-    String written = s.writtenVrrp().getOrDefault(node, "");
+    String written = s.nodeConfigs().getOrDefault(node, "");
     if (seen == null || !seen.up()) {
       // A node that is down reads the newest configuration when it is back. Until then no node may
       // join.
@@ -150,9 +150,9 @@ final class Peers {
   static Optional<String> joiner(RolloutState s) {
     return Adoption.first(
         s,
-        new TreeMap<>(s.wantedVrrp())
+        new TreeMap<>(s.wantedConfigs())
             .keySet().stream()
-                .filter(node -> !s.writtenVrrp().containsKey(node) && s.up(node))
+                .filter(node -> !s.nodeConfigs().containsKey(node) && s.up(node))
                 .toList());
   }
 
@@ -162,12 +162,12 @@ final class Peers {
    */
   static Optional<Step> joinersTold(RolloutState s) {
     boolean keepalived =
-        Stream.of(s.writtenVrrp(), s.wantedVrrp())
+        Stream.of(s.nodeConfigs(), s.wantedConfigs())
             .flatMap(texts -> texts.values().stream())
             .anyMatch(NodeHead::runsVrrp);
-    return s.more().isEmpty() || s.writtenVrrp().isEmpty() || keepalived
+    return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived
         ? Optional.empty()
-        : joiner(s).map(node -> new WriteVrrp(node, wanted(s, node)));
+        : joiner(s).map(node -> new WriteConfig(node, wanted(s, node)));
   }
 
   static Optional<Step> joinersStarted(RolloutState s) {

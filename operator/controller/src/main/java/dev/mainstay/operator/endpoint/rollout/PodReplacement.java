@@ -107,7 +107,7 @@ final class PodReplacement {
   }
 
   private static boolean works(RolloutState s, Pod pod) {
-    return (s.holds(pod.component()) && s.writtenVrrp().containsKey(pod.node()))
+    return (s.holds(pod.component()) && s.nodeConfigs().containsKey(pod.node()))
         ? s.participates(pod.node())
         : pod.ready();
   }
@@ -149,7 +149,7 @@ final class PodReplacement {
       }
       if (!leaves
           && !node.equals(pod.node())
-          && s.writtenVrrp().containsKey(node)
+          && s.nodeConfigs().containsKey(node)
           && !s.participates(node)) {
         return Optional.of(PodOutage.of(s, s.mover(node), node));
       }
@@ -178,8 +178,8 @@ final class PodReplacement {
 
   /** The other members. */
   private static List<String> others(RolloutState s, String node) {
-    return s.writtenVrrp().keySet().stream()
-        .filter(n -> s.wantedVrrp().containsKey(n) && !n.equals(node))
+    return s.nodeConfigs().keySet().stream()
+        .filter(n -> s.wantedConfigs().containsKey(n) && !n.equals(node))
         .sorted()
         .toList();
   }

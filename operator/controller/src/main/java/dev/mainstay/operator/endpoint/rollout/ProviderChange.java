@@ -19,17 +19,17 @@ final class ProviderChange {
 
   /** Whether some nodes have changed, or one of the programs has ended and the other not begun. */
   static boolean hasBegun(RolloutState s) {
-    boolean keepalived = s.writtenVrrp().values().stream().anyMatch(NodeHead::runsVrrp);
-    boolean others = s.writtenVrrp().values().stream().anyMatch(text -> !NodeHead.runsVrrp(text));
+    boolean keepalived = s.nodeConfigs().values().stream().anyMatch(NodeHead::runsVrrp);
+    boolean others = s.nodeConfigs().values().stream().anyMatch(text -> !NodeHead.runsVrrp(text));
     // Somebody may have deleted the DaemonSets of kube-vip.
     boolean lost = !keepalived && others && predecessor(s).isEmpty() && returns(s);
     return lost
         || (keepalived && (others || !predecessor(s).isEmpty()))
-        || NodeHead.keepsAny(s.writtenVrrp());
+        || NodeHead.keepsAny(s.nodeConfigs());
   }
 
   private static boolean returns(RolloutState s) {
-    return s.wantedVrrp().values().stream().anyMatch(NodeHead::runsVrrp);
+    return s.wantedConfigs().values().stream().anyMatch(NodeHead::runsVrrp);
   }
 
   /** Whether the addresses are about to pass to another program. No planned move begins then. */
@@ -83,7 +83,7 @@ final class ProviderChange {
    */
   static Optional<Step> mayNotEndKeepalived(RolloutState s, String node) {
     boolean ends =
-        NodeHead.runsVrrp(s.writtenVrrp().getOrDefault(node, ""))
+        NodeHead.runsVrrp(s.nodeConfigs().getOrDefault(node, ""))
             && !NodeHead.runsVrrp(Peers.wanted(s, node))
             // While kube-vip runs, keepalived only waits for it.
             && s.templates().keySet().stream().noneMatch(Component::further);

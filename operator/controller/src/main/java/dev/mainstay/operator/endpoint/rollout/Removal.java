@@ -4,7 +4,7 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteConfigMaps;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteDaemonSets;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Release;
-import dev.mainstay.operator.endpoint.rollout.Removal.Action.StopVrrp;
+import dev.mainstay.operator.endpoint.rollout.Removal.Action.RemoveConfigs;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Wait;
 import java.time.Duration;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class Removal {
      * {@code mayKeep}: whether an address that the cluster uses stays where it is; otherwise
      * another node takes it over.
      */
-    record StopVrrp(Set<String> nodes, boolean mayKeep) implements Action {}
+    record RemoveConfigs(Set<String> nodes, boolean mayKeep) implements Action {}
 
     /** Delete these DaemonSets and with them their pods. */
     record DeleteDaemonSets(Set<Component> components) implements Action {}
@@ -129,7 +129,7 @@ public final class Removal {
     Set<String> backups = new TreeSet<>(s.written());
     backups.removeAll(s.holders());
     if (!backups.isEmpty()) {
-      return Optional.of(new StopVrrp(backups, true));
+      return Optional.of(new RemoveConfigs(backups, true));
     }
     Set<String> stopping = new TreeSet<>(s.running());
     stopping.removeAll(s.written());
@@ -148,7 +148,7 @@ public final class Removal {
     // Together, the second of two holders would take over and keep what the first one keeps.
     return s.written().stream()
         .min(Comparator.naturalOrder())
-        .map(holder -> new StopVrrp(Set.of(holder), s.written().size() == 1));
+        .map(holder -> new RemoveConfigs(Set.of(holder), s.written().size() == 1));
   }
 
   private static Optional<Action> gone(State s, Set<Component> components) {

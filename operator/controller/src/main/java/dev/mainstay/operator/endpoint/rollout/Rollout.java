@@ -66,7 +66,7 @@ public final class Rollout {
   public static Step agents(RolloutState state) {
     boolean used =
         !state.holders().isEmpty()
-            || state.writtenVrrp().keySet().stream()
+            || state.nodeConfigs().keySet().stream()
                 .anyMatch(node -> state.ready(Component.VIP, node));
     return first(
         state,
@@ -106,12 +106,12 @@ public final class Rollout {
   static Optional<Step> moreExist(RolloutState s) {
     boolean known =
         !s.holds(Component.VIP)
-            && s.wantedVrrp().keySet().stream()
+            && s.wantedConfigs().keySet().stream()
                 // A holder that is not Ready may still run keepalived.
                 .filter(n -> s.up(n) || s.holders().contains(n))
                 // A node that joins may have to wait until the provider has changed.
-                .filter(n -> !ProviderChange.hasBegun(s) || s.writtenVrrp().containsKey(n))
-                .allMatch(node -> s.runs(node, s.writtenVrrp().getOrDefault(node, "")));
+                .filter(n -> !ProviderChange.hasBegun(s) || s.nodeConfigs().containsKey(n))
+                .allMatch(node -> s.runs(node, s.nodeConfigs().getOrDefault(node, "")));
     return s.more().stream()
         .filter(component -> known || s.templates().containsKey(component))
         .flatMap(component -> exists(s, component).stream())
@@ -120,7 +120,7 @@ public final class Rollout {
 
   /** Such a component would keep an address that is no longer wanted, or that another one has. */
   private static Optional<Step> moreRemoved(RolloutState s) {
-    return s.wantedVrrp().isEmpty()
+    return s.wantedConfigs().isEmpty()
         ? Optional.empty()
         : s.templates().keySet().stream()
             .filter(c -> c.further() && !s.holds(c))

@@ -31,8 +31,8 @@ import java.util.Set;
  *     node that answers there comes first
  * @param managed explains that another program has a virtual IP, so that no keepalived may start;
  *     otherwise empty
- * @param wantedVrrp keepalived configuration by node
- * @param writtenVrrp keepalived configuration in the ConfigMap now, by node
+ * @param wantedConfigs text of the {@code NodeConfig} by node
+ * @param nodeConfigs the same in the ConfigMap now, by node
  * @param holding components whose pods have the virtual IPs, with the nodes on which they run
  */
 public record RolloutState(
@@ -49,8 +49,8 @@ public record RolloutState(
     Map<IpAddress, Set<String>> contested,
     Map<IpAddress, List<String>> owned,
     String managed,
-    Map<String, String> wantedVrrp,
-    Map<String, String> writtenVrrp,
+    Map<String, String> wantedConfigs,
+    Map<String, String> nodeConfigs,
     Map<Component, Set<String>> holding) {
   public RolloutState {
     wantedTemplates = Map.copyOf(wantedTemplates);
@@ -63,8 +63,8 @@ public record RolloutState(
     soleHolders = Set.copyOf(soleHolders);
     contested = Map.copyOf(contested);
     owned = Map.copyOf(owned);
-    wantedVrrp = Map.copyOf(wantedVrrp);
-    writtenVrrp = Map.copyOf(writtenVrrp);
+    wantedConfigs = Map.copyOf(wantedConfigs);
+    nodeConfigs = Map.copyOf(nodeConfigs);
     holding = Map.copyOf(holding);
   }
 
@@ -92,25 +92,25 @@ public record RolloutState(
    * @param up the Node is Ready; the roll-out does not wait for nodes that are not Ready, because
    *     nothing can change there
    * @param able its report is fresh and says that it holds or could take over every address
-   * @param vrrpHash hash of the configuration that its keepalived runs; empty if the node does not
+   * @param configHash hash of the configuration that the node runs; empty if the node does not
    *     report
    * @param refused complaint of keepalived's own checker about the newest configuration, or empty
    * @param overdue components that have been out on this node for too long
    */
   public record Node(
-      boolean up, boolean able, Optional<String> vrrpHash, String refused, Set<Component> overdue) {
+      boolean up, boolean able, Optional<String> configHash, String refused, Set<Component> overdue) {
     public Node {
       overdue = Set.copyOf(overdue);
     }
 
     /** Whether the node reports. */
     boolean heard() {
-      return vrrpHash.isPresent();
+      return configHash.isPresent();
     }
 
-    /** Whether the node reports that its keepalived has a configuration. */
-    boolean runsVrrp() {
-      return vrrpHash.filter(h -> !h.isEmpty()).isPresent();
+    /** Whether the node reports that it has a configuration. */
+    boolean hasConfig() {
+      return configHash.filter(h -> !h.isEmpty()).isPresent();
     }
   }
 
@@ -182,19 +182,19 @@ public record RolloutState(
   /** Whether the node runs VRRP, or has an address that another node has as well. */
   boolean atWork(String node) {
     Node seen = nodes.get(node);
-    return contests(node) || (seen != null && seen.runsVrrp());
+    return contests(node) || (seen != null && seen.hasConfig());
   }
 
-  /** Whether the node reports that its keepalived runs exactly this configuration. */
+  /** Whether the node reports that it runs exactly this configuration. */
   public boolean runs(String node, String text) {
     Node seen = nodes.get(node);
-    return seen != null && seen.vrrpHash().filter(ConfigHash.of(text)::equals).isPresent();
+    return seen != null && seen.configHash().filter(ConfigHash.of(text)::equals).isPresent();
   }
 
   /** Whether the node's agent has no configuration, because it refuses the written one. */
   boolean refusesToStart(String node) {
     Node seen = nodes.get(node);
-    return seen != null && seen.heard() && !seen.runsVrrp() && !seen.refused().isEmpty();
+    return seen != null && seen.heard() && !seen.hasConfig() && !seen.refused().isEmpty();
   }
 
   boolean heard(String node) {

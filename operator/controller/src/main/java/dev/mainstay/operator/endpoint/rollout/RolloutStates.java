@@ -76,7 +76,7 @@ final class RolloutStates {
       String doubt,
       Map<IpAddress, Set<String>> contested,
       Map<IpAddress, List<String>> owned,
-      Map<String, String> wantedVrrp) {
+      Map<String, String> wantedConfigs) {
     List<RolloutState.Pod> pods = seen.pods().stream().flatMap(this::pod).toList();
     Map<String, RolloutState.Node> nodes = new HashMap<>();
     seen.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
@@ -94,8 +94,8 @@ final class RolloutStates {
         contested,
         owned,
         managed(),
-        wantedVrrp,
-        seen.writtenVrrp(),
+        wantedConfigs,
+        seen.nodeConfigs(),
         holding);
   }
 

@@ -62,20 +62,20 @@ public sealed interface Step {
   record ReplacePod(Component component, String node, String pod) implements Step {}
 
   /**
-   * Write one node's keepalived configuration, and change an annotation of its pod, so that the
+   * Write one node's configuration, and change an annotation of its pod, so that the
    * kubelet updates the pod's volume.
    */
-  record WriteVrrp(String node, String text) implements Step {}
+  record WriteConfig(String node, String text) implements Step {}
 
-  /** Remove one node's keepalived configuration. Its agent then stops keepalived. */
-  record RemoveVrrp(String node) implements Step {}
+  /** Remove one node's configuration. Its agent then stops keepalived. */
+  record RemoveConfig(String node) implements Step {}
 
   /**
    * Restore all lost configurations at once. A node without a configuration would stop its
    * keepalived.
    */
-  record RestoreVrrp(Map<String, String> texts) implements Step {
-    public RestoreVrrp {
+  record RestoreConfigs(Map<String, String> texts) implements Step {
+    public RestoreConfigs {
       texts = Map.copyOf(texts);
     }
   }
@@ -140,9 +140,9 @@ public sealed interface Step {
                       .sorted()
                       .collect(Collectors.joining(", ")));
       case ReplacePod r -> "Replacing pod %s of node %s.".formatted(r.component().text(), r.node());
-      case WriteVrrp w -> "Configuring keepalived of node " + w.node() + ".";
-      case RestoreVrrp r -> "Restoring the deleted ConfigMap of keepalived.";
-      case RemoveVrrp r -> "Stopping keepalived of node " + r.node() + ".";
+      case WriteConfig w -> "Configuring keepalived of node " + w.node() + ".";
+      case RestoreConfigs r -> "Restoring the deleted ConfigMap of keepalived.";
+      case RemoveConfig r -> "Stopping keepalived of node " + r.node() + ".";
       case PassLeases p ->
           "Giving Lease %s to node %s."
               .formatted(String.join(", ", new TreeSet<>(p.pods().keySet())), p.successor());

@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.operator.endpoint.rollout.Step.Cause;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
@@ -49,22 +49,22 @@ public final class SwitchoverSteps {
    */
   private static Step next(RolloutState s, SwitchoverRun run, Provider provider) {
     for (String holder : run.from()) {
-      String written = s.writtenVrrp().get(holder);
+      String written = s.nodeConfigs().get(holder);
       if (written != null) {
         String giving = SwitchoverText.giving(written, IpAddress.parseAll(run.addresses()));
         Optional<Step> step =
             giving.equals(written)
                 ? Peers.unconfirmed(s, holder).or(() -> notLowered(s, holder))
-                : Optional.of(new WriteVrrp(holder, giving));
+                : Optional.of(new WriteConfig(holder, giving));
         if (step.isPresent()) {
           return step.get();
         }
       }
     }
-    String written = s.writtenVrrp().getOrDefault(run.to(), "");
+    String written = s.nodeConfigs().getOrDefault(run.to(), "");
     String taking = SwitchoverText.taking(written, IpAddress.parseAll(run.addresses()));
     if (!taking.equals(written)) {
-      return new WriteVrrp(run.to(), taking);
+      return new WriteConfig(run.to(), taking);
     }
     Optional<Step> release = provider.release(s, run);
     if (release.isPresent()) {
@@ -86,7 +86,7 @@ public final class SwitchoverSteps {
    * without getting it, and other hosts would send their packets to the target.
    */
   private static Optional<Step> notLowered(RolloutState s, String holder) {
-    String written = s.writtenVrrp().getOrDefault(holder, "");
+    String written = s.nodeConfigs().getOrDefault(holder, "");
     boolean lowered = !SwitchoverText.settled(written).equals(written);
     boolean selected = s.nodes().containsKey(holder); // agents of unselected nodes are not asked
     return lowered && selected && !s.runs(holder, written)

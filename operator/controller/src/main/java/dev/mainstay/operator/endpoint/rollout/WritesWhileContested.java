@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.HashSet;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class WritesWhileContested {
         .map(
             node ->
                 Peers.firstUnconfirmed(s)
-                    .orElseGet(() -> new WriteVrrp(node, Peers.wanted(s, node))));
+                    .orElseGet(() -> new WriteConfig(node, Peers.wanted(s, node))));
   }
 
   /**
@@ -67,11 +67,11 @@ final class WritesWhileContested {
 
   private static boolean ignoresMember(RolloutState s, String node) {
     Set<String> members =
-        s.writtenVrrp().values().stream()
+        s.nodeConfigs().values().stream()
             .flatMap(text -> SOURCE.matcher(text).results())
             .map(source -> source.group(1))
             .collect(Collectors.toSet());
-    String written = s.writtenVrrp().getOrDefault(node, "");
+    String written = s.nodeConfigs().getOrDefault(node, "");
     Set<Introduction> missing = introductions(Peers.wanted(s, node), members);
     missing.removeAll(introductions(written, members));
     // An address that the node does not run yet can wait.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -128,7 +128,7 @@ class AdoptionTest {
     return String.join(
         " ",
         steps.stream()
-            .flatMap(s -> s instanceof WriteVrrp w ? List.of(w.node()).stream() : null)
+            .flatMap(s -> s instanceof WriteConfig w ? List.of(w.node()).stream() : null)
             .toList());
   }
 }

@@ -14,12 +14,12 @@ import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
 import dev.mainstay.operator.endpoint.rollout.Step.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Step.Remove;
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
-import dev.mainstay.operator.endpoint.rollout.Step.RestoreVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RestoreConfigs;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -253,9 +253,9 @@ final class FakeCluster {
             .isFalse();
         pods.get(r.node()).put(r.component(), pod(r.node(), r.component()));
       }
-      case WriteVrrp w -> write(w.node(), w.text());
-      case RestoreVrrp r -> r.texts().forEach(this::write);
-      case RemoveVrrp r -> {
+      case WriteConfig w -> write(w.node(), w.text());
+      case RestoreConfigs r -> r.texts().forEach(this::write);
+      case RemoveConfig r -> {
         written.remove(r.node());
         if (!stuck.contains(r.node())) {
           stop(r.node());

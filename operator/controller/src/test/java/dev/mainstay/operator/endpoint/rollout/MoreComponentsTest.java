@@ -10,7 +10,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
 import dev.mainstay.operator.endpoint.rollout.Step.Remove;
 import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +60,7 @@ class MoreComponentsTest {
     written.remove("c");
 
     // Then
-    assertThat(Rollout.next(state())).isEqualTo(new WriteVrrp("c", TEXT));
+    assertThat(Rollout.next(state())).isEqualTo(new WriteConfig("c", TEXT));
     written.put("c", TEXT);
     assertThat(Rollout.next(state())).isEqualTo(new Apply(FIRST));
   }
@@ -73,7 +73,7 @@ class MoreComponentsTest {
     written.remove("c");
 
     // Then
-    assertThat(Rollout.next(state())).isEqualTo(new WriteVrrp("c", TEXT));
+    assertThat(Rollout.next(state())).isEqualTo(new WriteConfig("c", TEXT));
   }
 
   /** It would keep an address that the resource no longer has. */

@@ -105,7 +105,7 @@ class NetworkFaultsTest {
         .as("steps before the first kube-vip")
         .last()
         .matches(
-            step -> step instanceof Step.WriteVrrp w && NodeHead.keeps(w.text(), ip(address(1))));
+            step -> step instanceof Step.WriteConfig w && NodeHead.keeps(w.text(), ip(address(1))));
   }
 
   /** Node 1 has both Leases at first. */

@@ -123,7 +123,7 @@ final class NetworkedCluster {
         wanted.forEach(network -> assertThat(interrupts(r, network)).as("%s", r).isFalse());
         nodes.start(r.component(), r.node(), templates.get(r.component()));
       }
-      case Step.WriteVrrp w -> {
+      case Step.WriteConfig w -> {
         nodes.written.put(w.node(), w.text());
         if (SwitchoverText.takes(w.text()) && NodeHead.runsVrrp(w.text())) {
           wanted.stream()

@@ -7,11 +7,11 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Step.Apply;
 import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveVrrp;
-import dev.mainstay.operator.endpoint.rollout.Step.RestoreVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
+import dev.mainstay.operator.endpoint.rollout.Step.RestoreConfigs;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ class PeersTest {
     assertThat(steps).hasSize(2).endsWith(new Done());
     assertThat(steps.getFirst())
         .isInstanceOfSatisfying(
-            RestoreVrrp.class, r -> assertThat(r.texts()).containsOnlyKeys("a", "b", "c"));
+            RestoreConfigs.class, r -> assertThat(r.texts()).containsOnlyKeys("a", "b", "c"));
   }
 
   @Test
@@ -54,10 +54,10 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    int removed = steps.indexOf(new RemoveVrrp("a"));
+    int removed = steps.indexOf(new RemoveConfig("a"));
     Step taking =
         steps.stream()
-            .filter(s -> s instanceof WriteVrrp w && SwitchoverText.takes(w.text()))
+            .filter(s -> s instanceof WriteConfig w && SwitchoverText.takes(w.text()))
             .findFirst()
             .orElseThrow();
     assertThat(removed)
@@ -121,7 +121,7 @@ class PeersTest {
     cluster.want("v2");
 
     // Then
-    assertThat(cluster.next()).isEqualTo(new WriteVrrp("c", cluster.text("c")));
+    assertThat(cluster.next()).isEqualTo(new WriteConfig("c", cluster.text("c")));
   }
 
   /** Earlier agents refuse a configuration while one of its networks is missing. */
@@ -173,7 +173,7 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    assertThat(steps.getFirst()).isEqualTo(new RemoveVrrp("c"));
+    assertThat(steps.getFirst()).isEqualTo(new RemoveConfig("c"));
     assertThat(steps.getLast())
         .isInstanceOfSatisfying(
             Wait.class,
@@ -202,11 +202,11 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    List<Step> removed = steps.subList(steps.indexOf(new RemoveVrrp(node)), steps.size());
+    List<Step> removed = steps.subList(steps.indexOf(new RemoveConfig(node)), steps.size());
     assertThat(removed.subList(1, 3))
-        .allMatch(s -> s instanceof WriteVrrp w && !w.node().equals(node));
+        .allMatch(s -> s instanceof WriteConfig w && !w.node().equals(node));
     assertThat(removed.subList(3, removed.size()))
-        .containsExactly(new WriteVrrp(node, cluster.text(node)), new Done());
+        .containsExactly(new WriteConfig(node, cluster.text(node)), new Done());
     assertThat(cluster.holder).isNotEqualTo(node.equals("a") ? "a" : "");
   }
 
@@ -222,9 +222,9 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    assertThat(steps).contains(new RemoveVrrp(node)).endsWith(new Done());
-    assertThat(steps.indexOf(new WriteVrrp(node, cluster.text(node))))
-        .isGreaterThan(steps.indexOf(new RemoveVrrp(node)));
+    assertThat(steps).contains(new RemoveConfig(node)).endsWith(new Done());
+    assertThat(steps.indexOf(new WriteConfig(node, cluster.text(node))))
+        .isGreaterThan(steps.indexOf(new RemoveConfig(node)));
     assertThat(cluster.holder).isNotEqualTo(node.equals("a") ? "a" : "");
   }
 
@@ -235,7 +235,7 @@ class PeersTest {
     cluster.addresses.put("a", "192.0.2.99");
 
     // Then
-    assertThat(cluster.run()).containsExactly(new WriteVrrp("a", cluster.text("a")), new Done());
+    assertThat(cluster.run()).containsExactly(new WriteConfig("a", cluster.text("a")), new Done());
   }
 
   @Test
@@ -245,7 +245,7 @@ class PeersTest {
     cluster.written.remove("a");
 
     // Then
-    assertThat(cluster.run()).containsExactly(new WriteVrrp("a", cluster.text("a")), new Done());
+    assertThat(cluster.run()).containsExactly(new WriteConfig("a", cluster.text("a")), new Done());
   }
 
   @Test
@@ -320,7 +320,7 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    assertThat(steps).noneMatch(RemoveVrrp.class::isInstance);
+    assertThat(steps).noneMatch(RemoveConfig.class::isInstance);
     assertThat(steps.getLast())
         .isInstanceOfSatisfying(
             Wait.class, w -> assertThat(w.message()).contains("when node " + down + " is back"));

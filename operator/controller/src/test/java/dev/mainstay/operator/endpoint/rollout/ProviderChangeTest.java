@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step.Apply;
 import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
@@ -67,7 +67,7 @@ class ProviderChangeTest {
     holders = Set.of();
 
     // Then
-    assertThat(next()).isEqualTo(new WriteVrrp("a", LEASED));
+    assertThat(next()).isEqualTo(new WriteConfig("a", LEASED));
   }
 
   /** In between, no node could take the addresses over, and load balancers would wait for that. */
@@ -90,7 +90,7 @@ class ProviderChangeTest {
     write(WAITING, WAITING, LEASED);
 
     // Then
-    assertThat(next()).isEqualTo(new WriteVrrp("c", WAITING));
+    assertThat(next()).isEqualTo(new WriteConfig("c", WAITING));
     write(WAITING, WAITING, WAITING);
     assertThat(next()).isEqualTo(new EndPredecessor(Set.of(KUBE_VIP)));
   }
@@ -118,7 +118,7 @@ class ProviderChangeTest {
     holders = Set.of();
 
     // Then
-    assertThat(next()).isEqualTo(new WriteVrrp("a", KEEPALIVED));
+    assertThat(next()).isEqualTo(new WriteConfig("a", KEEPALIVED));
   }
 
   /** keepalived may have started because the address was free for a moment. */

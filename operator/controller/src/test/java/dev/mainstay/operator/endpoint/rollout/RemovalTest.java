@@ -6,7 +6,7 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteConfigMaps;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteDaemonSets;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Release;
-import dev.mainstay.operator.endpoint.rollout.Removal.Action.StopVrrp;
+import dev.mainstay.operator.endpoint.rollout.Removal.Action.RemoveConfigs;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Wait;
 import java.time.Duration;
 import java.util.Map;
@@ -59,7 +59,7 @@ class RemovalTest {
     assertThat(Removal.next(unheard(Duration.ZERO)))
         .isInstanceOfSatisfying(Wait.class, w -> assertThat(w.message()).contains("cp-1, cp-2"));
     assertThat(Removal.next(unheard(Duration.ofSeconds(10))))
-        .isEqualTo(new StopVrrp(Set.of("cp-1", "cp-2"), true));
+        .isEqualTo(new RemoveConfigs(Set.of("cp-1", "cp-2"), true));
   }
 
   /**
@@ -69,10 +69,10 @@ class RemovalTest {
   @Test
   void ofSeveralHoldersOnlyTheLastOneMayKeepAnAddress() {
     Set<String> both = Set.of("cp-1", "cp-2");
-    assertThat(Removal.next(holding(both, both))).isEqualTo(new StopVrrp(Set.of("cp-1"), false));
+    assertThat(Removal.next(holding(both, both))).isEqualTo(new RemoveConfigs(Set.of("cp-1"), false));
     assertThat(Removal.next(holding(Set.of("cp-2"), both))).isInstanceOf(Wait.class);
     assertThat(Removal.next(holding(Set.of("cp-2"), Set.of("cp-2"))))
-        .isEqualTo(new StopVrrp(Set.of("cp-2"), true));
+        .isEqualTo(new RemoveConfigs(Set.of("cp-2"), true));
   }
 
   private static Removal.State holding(Set<String> written, Set<String> holders) {
@@ -222,7 +222,7 @@ class RemovalTest {
 
     private void carryOut(Removal.Action step) {
       switch (step) {
-        case StopVrrp s -> {
+        case RemoveConfigs s -> {
           told.add("stop " + new TreeSet<>(s.nodes()));
           boolean othersRun =
               running.stream().anyMatch(n -> !n.equals("cp-1") && !stuck.contains(n));

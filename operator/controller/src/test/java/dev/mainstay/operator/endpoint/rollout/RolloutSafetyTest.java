@@ -7,9 +7,9 @@ import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step.Apply;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,14 +43,14 @@ class RolloutSafetyTest {
           assertThat(state.holders()).as(what).contains(h.node());
           assertThat(participants(state)).as(what).anyMatch(n -> !n.equals(h.node()));
         }
-        case RemoveVrrp r -> {
-          assertThat(state.wantedVrrp()).as(what).doesNotContainKey(r.node()).isNotEmpty();
+        case RemoveConfig r -> {
+          assertThat(state.wantedConfigs()).as(what).doesNotContainKey(r.node()).isNotEmpty();
           // If another node has the same address, this node cannot hand over and may leave without
           // doing so.
           assertThat(state.soleHolders()).as(what).doesNotContain(r.node());
         }
-        case WriteVrrp w -> {
-          boolean starts = !state.writtenVrrp().containsKey(w.node()) && !state.atWork(w.node());
+        case WriteConfig w -> {
+          boolean starts = !state.nodeConfigs().containsKey(w.node()) && !state.atWork(w.node());
           assertThat(starts && !state.contested().isEmpty())
               .as("one more node starts VRRP while two have the address: " + what)
               .isFalse();
@@ -72,7 +72,7 @@ class RolloutSafetyTest {
       if (Rollout.agents(state) instanceof ReplacePod r) {
         assertThat(state.holders()).as("%s in %s", r, state).isEmpty();
         assertThat(
-                state.writtenVrrp().containsKey(r.node()) && state.ready(Component.VIP, r.node()))
+                state.nodeConfigs().containsKey(r.node()) && state.ready(Component.VIP, r.node()))
             .as("%s in %s", r, state)
             .isFalse();
       }
@@ -128,14 +128,14 @@ class RolloutSafetyTest {
     if (s.holders().contains(pod.node()) && !others(s, pod.node()).isEmpty()) {
       return false;
     }
-    boolean heard = s.nodes().get(pod.node()).vrrpHash().isPresent();
-    boolean member = s.writtenVrrp().containsKey(pod.node());
+    boolean heard = s.nodes().get(pod.node()).configHash().isPresent();
+    boolean member = s.nodeConfigs().containsKey(pod.node());
     return !pod.ready() || (heard && member && !s.participates(pod.node()));
   }
 
   private static List<String> others(RolloutState s, String node) {
-    return s.writtenVrrp().keySet().stream()
-        .filter(n -> s.wantedVrrp().containsKey(n) && !n.equals(node))
+    return s.nodeConfigs().keySet().stream()
+        .filter(n -> s.wantedConfigs().containsKey(n) && !n.equals(node))
         .toList();
   }
 

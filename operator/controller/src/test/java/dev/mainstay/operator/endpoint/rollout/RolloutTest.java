@@ -10,7 +10,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
@@ -32,9 +32,9 @@ class RolloutTest {
             new Apply(Component.VIP),
             new Apply(Component.LB_A),
             new Apply(Component.LB_B),
-            new WriteVrrp("a", cluster.text("a")),
-            new WriteVrrp("b", cluster.text("b")),
-            new WriteVrrp("c", cluster.text("c")),
+            new WriteConfig("a", cluster.text("a")),
+            new WriteConfig("b", cluster.text("b")),
+            new WriteConfig("c", cluster.text("c")),
             new Done());
     assertThat(cluster.run()).containsExactly(new Done());
   }
@@ -65,11 +65,11 @@ class RolloutTest {
     List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps.subList(11, steps.size()))
         .containsExactly(
-            new WriteVrrp("a", SwitchoverText.giving(cluster.text("a"), addresses)),
-            new WriteVrrp("b", SwitchoverText.taking(cluster.text("b"), addresses)),
-            new WriteVrrp("b", cluster.text("b")),
+            new WriteConfig("a", SwitchoverText.giving(cluster.text("a"), addresses)),
+            new WriteConfig("b", SwitchoverText.taking(cluster.text("b"), addresses)),
+            new WriteConfig("b", cluster.text("b")),
             new ReplacePod(Component.VIP, "a", "vip-a"),
-            new WriteVrrp("a", cluster.text("a")),
+            new WriteConfig("a", cluster.text("a")),
             new Done());
     assertThat(cluster.holder).isEqualTo("b");
     assertThat(cluster.status.run().cause()).isEqualTo("RollOut");

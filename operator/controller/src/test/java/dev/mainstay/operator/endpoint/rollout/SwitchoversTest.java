@@ -13,7 +13,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Decision;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
@@ -47,10 +47,10 @@ class SwitchoversTest {
     List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps)
         .containsExactly(
-            new WriteVrrp("a", SwitchoverText.giving(cluster.text("a"), addresses)),
-            new WriteVrrp("c", SwitchoverText.taking(cluster.text("c"), addresses)),
-            new WriteVrrp("c", cluster.text("c")),
-            new WriteVrrp("a", cluster.text("a")),
+            new WriteConfig("a", SwitchoverText.giving(cluster.text("a"), addresses)),
+            new WriteConfig("c", SwitchoverText.taking(cluster.text("c"), addresses)),
+            new WriteConfig("c", cluster.text("c")),
+            new WriteConfig("a", cluster.text("a")),
             new Done());
     assertThat(cluster.holder).isEqualTo("c");
     assertThat(cluster.status.request().result()).isEqualTo(Result.Completed);
@@ -278,7 +278,7 @@ class SwitchoversTest {
 
     // Then
     assertThat(
-            steps.stream().filter(s -> s instanceof WriteVrrp w && SwitchoverText.takes(w.text())))
+            steps.stream().filter(s -> s instanceof WriteConfig w && SwitchoverText.takes(w.text())))
         .hasSize(1);
     assertThat(cluster.holder).isEqualTo("b");
     assertThat(cluster.status.run().result()).isEqualTo(Result.Completed);
@@ -307,10 +307,10 @@ class SwitchoversTest {
     // Then
     List<IpAddress> addresses = List.of(FakeCluster.VIP);
     assertThat(steps.getFirst()).isEqualTo(new HandOver("a", Cause.CORDONED));
-    assertThat(steps.stream().filter(s -> s instanceof WriteVrrp))
+    assertThat(steps.stream().filter(s -> s instanceof WriteConfig))
         .containsExactly(
-            new WriteVrrp("a", SwitchoverText.giving(cluster.text("a"), addresses)),
-            new WriteVrrp("b", SwitchoverText.taking(cluster.text("b"), addresses)));
+            new WriteConfig("a", SwitchoverText.giving(cluster.text("a"), addresses)),
+            new WriteConfig("b", SwitchoverText.taking(cluster.text("b"), addresses)));
     assertThat(cluster.status.run().endedAt()).isNull();
   }
 

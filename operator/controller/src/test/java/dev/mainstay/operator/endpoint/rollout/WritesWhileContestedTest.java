@@ -3,9 +3,9 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.endpoint.rollout.RolloutTest.formed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteVrrp;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +46,7 @@ class WritesWhileContestedTest {
     Step step = cluster.next();
 
     // Then
-    assertThat(step).isEqualTo(new RemoveVrrp("b"));
+    assertThat(step).isEqualTo(new RemoveConfig("b"));
   }
 
   /** keepalived ignores advertisements from nodes that are not in its list of peers. */
@@ -77,7 +77,7 @@ class WritesWhileContestedTest {
     List<Step> steps = cluster.run();
 
     // Then
-    assertThat(steps.contains(new WriteVrrp("c", wanted)))
+    assertThat(steps.contains(new WriteConfig("c", wanted)))
         .as("%s: %s", what, steps)
         .isEqualTo(isWritten);
     assertThat(steps.getLast()).isEqualTo(new Wait(EndpointReason.WAITING_FOR_HOLDER, DOUBT));
