@@ -5,7 +5,6 @@ import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
@@ -22,6 +21,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.List;
 import java.util.Map;
@@ -137,10 +137,10 @@ final class DataPlane {
    */
   private static boolean runsKeepalived(Snapshot seen) {
     return seen.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
-        || seen.nodeConfigs().values().stream()
-            .anyMatch(
-                text ->
-                    seen.addresses().stream()
-                        .anyMatch(a -> NodeHead.runsVrrp(text, a) || NodeHead.keeps(text, a)));
+        || NodeConfig.any(
+            seen.nodeConfigs().values(),
+            config ->
+                seen.addresses().stream()
+                    .anyMatch(a -> config.vrrp(a).isPresent() || config.keeps(a)));
   }
 }

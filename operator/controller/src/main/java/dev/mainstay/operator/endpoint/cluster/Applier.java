@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -14,6 +13,7 @@ import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -71,7 +71,7 @@ public final class Applier {
       Allocation allocation,
       Map<Component, Workload> wanted,
       Step step) {
-    if (NodeHead.keepsAny(snapshot.nodeConfigs())) {
+    if (snapshot.keepsAddress()) {
       memory.providerChanged = snapshot.now();
     }
     switch (step) {
@@ -91,7 +91,7 @@ public final class Applier {
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
       case Step.WriteConfig w -> {
-        if (!NodeHead.runsVrrp(w.text())) {
+        if (!NodeConfig.read(w.text()).runsVrrp()) {
           leases.giveBack(snapshot.name());
         }
         writeConfigs(snapshot, settings, allocation, Map.of(w.node(), w.text()));

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
@@ -12,7 +11,6 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.ServedSpec;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
-import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
@@ -26,6 +24,7 @@ import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
@@ -36,7 +35,6 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +43,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects one snapshot from the caches and the probes. It asks the API server where a cache may be
@@ -121,7 +118,7 @@ public final class Gatherer {
         .configMaps
         .list(c -> labelled(c, name))
         .forEach(c -> configMaps.put(c.getMetadata().getName(), c));
-    Map<String, String> written = nodeConfigs(configMaps.get(Names.vip(name)));
+    Map<String, String> written = ConfigMaps.nodeConfigs(configMaps.get(Names.vip(name)));
     Instant now = clock.instant();
     EndpointView view = probes.observer().view(name);
     Set<IpAddress> served = served(addresses, written.values(), daemonSets.values(), view);
@@ -183,7 +180,7 @@ public final class Gatherer {
             nodes,
             view,
             cluster.kubeVip()::holder,
-            written.values().stream().anyMatch(NodeTexts::awaitsStranger),
+            FormerOwners.isAwaited(written.values()),
             numbers.others().isEmpty()),
         found);
   }
@@ -210,8 +207,7 @@ public final class Gatherer {
     return addresses.stream()
         .filter(
             address ->
-                known.contains(address)
-                    || written.stream().anyMatch(text -> NodeHead.names(text, address)))
+                known.contains(address) || NodeConfig.any(written, config -> config.has(address)))
         .collect(toSet());
   }
 
@@ -226,16 +222,6 @@ public final class Gatherer {
     Set<String> names = new TreeSet<>(ColdStart.names(view.kubeletServers().values()));
     names.addAll(ClusterUse.names(servers));
     return names;
-  }
-
-  static Map<String, String> nodeConfigs(@Nullable ConfigMap config) {
-    Map<String, String> byNode = new HashMap<>();
-    if (config != null && config.getData() != null) {
-      config
-          .getData()
-          .forEach((key, text) -> ConfigMaps.vipNode(key).ifPresent(n -> byNode.put(n, text)));
-    }
-    return byNode;
   }
 
   static boolean labelled(HasMetadata child, String endpoint) {

@@ -1,10 +1,11 @@
 package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ final class Precedence {
     return sources
         .configMaps
         .list(config -> config.getMetadata().getName().equals(name))
-        .flatMap(config -> Gatherer.nodeConfigs(config).values().stream())
-        .anyMatch(text -> NodeHead.names(text, address));
+        .flatMap(config -> ConfigMaps.nodeConfigs(config).values().stream())
+        .anyMatch(text -> NodeConfig.read(text).has(address));
   }
 }

@@ -4,7 +4,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.DeletionPolicy;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Memory.Span;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -157,7 +156,7 @@ public final class Remover {
 
   /** Also before it runs, while an agent keeps the address for it. */
   private static boolean kubeVipMoves(Snapshot seen) {
-    return seen.runsFurther() || NodeHead.keepsAny(seen.nodeConfigs());
+    return seen.runsFurther() || seen.keepsAddress();
   }
 
   private void removeConfigs(

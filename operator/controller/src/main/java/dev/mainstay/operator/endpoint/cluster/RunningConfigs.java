@@ -2,9 +2,9 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
-import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.kube.Labels;
@@ -35,7 +35,7 @@ final class RunningConfigs {
         .forEach(other -> others.computeIfAbsent(other, o -> read(o, sources)));
     Map<String, NodeReport> reports = new TreeMap<>();
     view.nodes().forEach((node, sight) -> sight.fresh(now).ifPresent(r -> reports.put(node, r)));
-    boolean awaiting = written.values().stream().anyMatch(NodeTexts::awaitsStranger);
+    boolean awaiting = FormerOwners.isAwaited(written.values());
     return DataPlanes.of(
         read(name, sources),
         others,

@@ -8,11 +8,12 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The ConfigMaps of one endpoint. */
 public final class ConfigMaps {
@@ -90,11 +91,20 @@ public final class ConfigMaps {
     return node + VIP_SUFFIX;
   }
 
-  /** The node that a key of that ConfigMap belongs to; empty for a key that is not ours. */
-  public static Optional<String> vipNode(String key) {
-    return key.endsWith(VIP_SUFFIX) && key.length() > VIP_SUFFIX.length()
-        ? Optional.of(key.substring(0, key.length() - VIP_SUFFIX.length()))
-        : Optional.empty();
+  /** By node, the text that such a ConfigMap has for it. */
+  public static Map<String, String> nodeConfigs(@Nullable ConfigMap config) {
+    Map<String, String> byNode = new HashMap<>();
+    if (config != null && config.getData() != null) {
+      config
+          .getData()
+          .forEach(
+              (key, text) -> {
+                if (key.endsWith(VIP_SUFFIX) && key.length() > VIP_SUFFIX.length()) {
+                  byNode.put(key.substring(0, key.length() - VIP_SUFFIX.length()), text);
+                }
+              });
+    }
+    return byNode;
   }
 
   private static ObjectMetaBuilder metadata(ChildSettings settings, String name, String component) {

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
@@ -50,7 +50,7 @@ public record DataPlanes(
     /** A silent node may have the address, so every node that knows it has to say otherwise. */
     private boolean idle(IpAddress address) {
       Set<String> told = new TreeSet<>(written.keySet());
-      told.removeIf(node -> !NodeHead.names(written.getOrDefault(node, ""), address));
+      told.removeIf(node -> !NodeConfig.read(written.getOrDefault(node, "")).has(address));
       List<NodeReport.Vrrp> states =
           instances().stream().filter(vrrp -> vrrp.address().equals(address)).toList();
       return !(told.isEmpty() && states.isEmpty())

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -126,5 +127,10 @@ public record FormerOwners(
   /** Whether one of these nodes has this hardware address. */
   public boolean isNodes(IpAddress address, String hardwareAddress) {
     return nodes.getOrDefault(address, Map.of()).containsValue(hardwareAddress);
+  }
+
+  /** Whether the texts of the nodes' configurations wait for a kube-vip that is not Mainstay's. */
+  public static boolean isAwaited(Collection<String> configs) {
+    return NodeConfig.any(configs, config -> config.awaitedPort().orElse(0) == KUBE_VIP_PORT);
   }
 }

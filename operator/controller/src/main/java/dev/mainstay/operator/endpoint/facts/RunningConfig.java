@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -38,7 +39,6 @@ public record RunningConfig(
   public static final RunningConfig NONE =
       new RunningConfig(Set.of(), Set.of(), Optional.empty(), Optional.empty());
 
-  private static final Pattern ADDRESS = Pattern.compile(" address=([^/ ]+)/");
   private static final Pattern BIND =
       Pattern.compile("(?m)^frontend api\\n +bind \\S*:(\\d{1,5}) ");
   private static final Pattern SERVER = Pattern.compile("(?m)^ +server \\S+ \\S+:(\\d{1,5}) ");
@@ -53,10 +53,9 @@ public record RunningConfig(
       Collection<DaemonSet> daemonSets, Collection<Pod> pods, Collection<ConfigMap> configMaps) {
     Set<IpAddress> addresses = new TreeSet<>();
     configMaps.stream()
-        .flatMap(RunningConfig::data)
-        .filter(file -> ConfigMaps.vipNode(file.getKey()).isPresent())
-        .flatMap(file -> ADDRESS.matcher(file.getValue()).results())
-        .forEach(address -> IpAddress.parse(address.group(1)).ifPresent(addresses::add));
+        .flatMap(config -> ConfigMaps.nodeConfigs(config).values().stream())
+        .flatMap(text -> NodeConfig.read(text).vips().stream())
+        .forEach(vip -> addresses.add(vip.address()));
     daemonSets.forEach(set -> addresses.addAll(Labels.addresses(set)));
     Set<String> mounted = mounted(daemonSets, pods);
     return new RunningConfig(

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.NodeSelector;
 import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -48,10 +49,14 @@ public final class ServedSpec {
 
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
   private static List<VirtualIP> virtualIps(Snapshot seen) {
-    String texts = String.join("", seen.nodeConfigs().values());
+    List<IpAddress> order =
+        seen.nodeConfigs().values().stream()
+            .flatMap(text -> NodeConfig.read(text).vips().stream())
+            .map(NodeConfig.Vip::address)
+            .toList();
     return seen.planes().given().stream()
         .sorted()
-        .sorted(Comparator.comparingInt(address -> texts.indexOf(" address=" + address + "/")))
+        .sorted(Comparator.comparingInt(order::indexOf))
         .map(address -> virtualIp(seen, address))
         .toList();
   }

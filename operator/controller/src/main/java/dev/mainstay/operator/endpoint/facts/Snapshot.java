@@ -4,7 +4,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
@@ -17,6 +16,7 @@ import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -226,7 +226,12 @@ public record Snapshot(
 
   /** Whether a node's configuration names the virtual IP. Until then nobody should have it. */
   public boolean isConfigured(IpAddress address) {
-    return nodeConfigs.values().stream().anyMatch(text -> NodeHead.names(text, address));
+    return NodeConfig.any(nodeConfigs.values(), config -> config.has(address));
+  }
+
+  /** Whether a node answers for a virtual IP until the next provider has it. */
+  public boolean keepsAddress() {
+    return NodeConfig.any(nodeConfigs.values(), NodeConfig::keepsAny);
   }
 
   /** Whether a program other than keepalived moves the virtual IPs, or is about to. */

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,13 +26,12 @@ public final class KeepalivedProvider implements Provider {
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =
         NodeTexts.of(plan, seen.generation(), seen.nodeConfigs(), confirmed);
-    boolean changes = !Predecessor.of(seen).isEmpty() || NodeHead.keepsAny(seen.nodeConfigs());
-    if (changes) {
-      return NodeTexts.awaiting(texts, 0);
+    boolean changes = !Predecessor.of(seen).isEmpty() || seen.keepsAddress();
+    if (changes || seen.former().kubeVip() != null) {
+      int port = changes ? 0 : FormerOwners.KUBE_VIP_PORT;
+      texts.replaceAll((node, text) -> NodeConfig.read(text).awaiting(port).text());
     }
-    return seen.former().kubeVip() == null
-        ? texts
-        : NodeTexts.awaiting(texts, FormerOwners.KUBE_VIP_PORT);
+    return texts;
   }
 
   /** Until the kube-vips of a resource that had the other provider are gone, they have them. */

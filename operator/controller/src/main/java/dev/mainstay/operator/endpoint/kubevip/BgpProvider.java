@@ -33,6 +33,12 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
   /** Not every second, because kube-vip never frees the memory of a check (kube-vip issue 1778). */
   private static final int CHECK_SECONDS = 2;
 
+  /**
+   * A routed address that stays harms only its own node, and one that goes too early harms clients.
+   * So this outlasts some restarts of the container that renews it.
+   */
+  private static final int LIFETIME_SECONDS = 60;
+
   @Override
   public String name() {
     return "kube-vip";
@@ -46,7 +52,12 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
   @Override
   public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
     return NodeTexts.of(
-        plan, seen.generation(), seen.nodeConfigs(), Map.of(), 1000 * bgp.holdTimeSeconds());
+        plan,
+        seen.generation(),
+        seen.nodeConfigs(),
+        Map.of(),
+        1000 * bgp.holdTimeSeconds(),
+        LIFETIME_SECONDS);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class Kept {
               seen.addresses().stream()
                   .filter(
                       address ->
-                          NodeHead.keeps(text, address)
+                          NodeConfig.read(text).keeps(address)
                               ? !isOver(seen, links, node, address)
                               // The other nodes hand their addresses over to this one by VRRP.
                               : keepaliveds(seen, links, address).equals(List.of(node)))
@@ -54,7 +54,7 @@ final class Kept {
   /** Nodes that still run keepalived on the network of this address. */
   private static List<String> keepaliveds(Snapshot seen, Connectivity links, IpAddress address) {
     return seen.nodeConfigs().entrySet().stream()
-        .filter(entry -> NodeHead.runsVrrp(entry.getValue()))
+        .filter(entry -> NodeConfig.read(entry.getValue()).runsVrrp())
         .map(Map.Entry::getKey)
         .filter(node -> !links.isOffline(node, address))
         .toList();

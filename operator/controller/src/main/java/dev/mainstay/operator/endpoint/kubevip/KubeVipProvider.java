@@ -5,7 +5,6 @@ import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -16,6 +15,7 @@ import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -62,7 +62,8 @@ public final class KubeVipProvider implements Provider {
         seen.generation(),
         seen.nodeConfigs(),
         Kept.of(seen, Connectivity.of(seen, plan)),
-        takeoverMillis(lease));
+        takeoverMillis(lease),
+        0); // kube-vip runs in another pod than anything that could renew its address
   }
 
   @Override
@@ -90,7 +91,8 @@ public final class KubeVipProvider implements Provider {
     seen.nodeConfigs()
         .forEach(
             (node, text) -> {
-              if (plan.instances().stream().anyMatch(i -> NodeHead.runsVrrp(text, i.address()))) {
+              if (plan.instances().stream()
+                  .anyMatch(i -> NodeConfig.read(text).vrrp(i.address()).isPresent())) {
                 former.add(node);
               }
             });

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.kubevip;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
  * network, and the number is a part of its name, so it never changes.
  */
 final class Networks {
-  private static final Pattern INSTANCE =
-      Pattern.compile("(?m)^# mainstay instance address=(\\S+)/\\d+ interface=\\S+ network=(\\d)$");
 
   private Networks() {}
 
@@ -51,11 +49,8 @@ final class Networks {
   static Map<IpAddress, Integer> given(Collection<String> written) {
     Map<IpAddress, Integer> numbers = new TreeMap<>();
     written.stream()
-        .flatMap(text -> INSTANCE.matcher(text).results())
-        .forEach(
-            m ->
-                IpAddress.parse(m.group(1))
-                    .ifPresent(a -> numbers.put(a, Integer.valueOf(m.group(2)))));
+        .flatMap(text -> NodeConfig.read(text).vips().stream())
+        .forEach(vip -> vip.network().ifPresent(network -> numbers.put(vip.address(), network)));
     return numbers;
   }
 

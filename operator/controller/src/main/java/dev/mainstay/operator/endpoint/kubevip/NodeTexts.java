@@ -1,23 +1,23 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import static dev.mainstay.operator.protocol.config.ConfigWord.address;
-import static dev.mainstay.operator.protocol.config.ConfigWord.host;
-import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
-import static dev.mainstay.operator.protocol.config.ConfigWord.networkInterface;
-import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
-import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
-import dev.mainstay.operator.protocol.config.ConfigWord;
-import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Head;
+import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
+import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The configuration of each node agent. kube-vip itself reads none: its settings are in its pod,
@@ -32,78 +32,45 @@ final class NodeTexts {
    * @param written text by node as it is now
    * @param kept by node, the addresses for which it answers until a kube-vip has them
    * @param takeoverMillis time until other nodes certainly serve the clients of a dead one
+   * @param lifetimeSeconds of the addresses; 0 if nothing renews them
    */
   static Map<String, String> of(
       EndpointPlan plan,
       long generation,
       Map<String, String> written,
       Map<String, Set<IpAddress>> kept,
-      int takeoverMillis) {
+      int takeoverMillis,
+      int lifetimeSeconds) {
     Map<IpAddress, Integer> networks = Networks.of(plan, written.values());
     Map<String, String> texts = new TreeMap<>();
     for (String node : plan.candidates()) {
-      texts.put(
-          node,
-          NodeHead.newest(
-              written.getOrDefault(node, ""),
-              generation,
-              g ->
-                  render(
-                      plan, node, g, networks, kept.getOrDefault(node, Set.of()), takeoverMillis)));
+      Head head = NodeHead.of(plan, node, generation, takeoverMillis, lifetimeSeconds);
+      NodeConfig config = config(plan, head, networks, kept.getOrDefault(node, Set.of()));
+      texts.put(node, config.replacing(written.getOrDefault(node, "")).text());
     }
     return texts;
   }
 
-  private static String render(
-      EndpointPlan plan,
-      String node,
-      long generation,
-      Map<IpAddress, Integer> networks,
-      Set<IpAddress> kept,
-      int takeoverMillis) {
-    var file = new ConfigWriter();
-    NodeHead.write(file, plan, node, generation, takeoverMillis);
+  private static NodeConfig config(
+      EndpointPlan plan, Head head, Map<IpAddress, Integer> networks, Set<IpAddress> kept) {
+    List<Vip> vips = new ArrayList<>();
+    List<Peers> peers = new ArrayList<>();
+    List<Keep> keeps = new ArrayList<>();
     for (Instance instance : plan.instances()) {
-      instance.candidates().stream()
-          .filter(candidate -> candidate.node().equals(node))
-          .forEach(
-              candidate -> {
-                file.line(
-                    word("# mainstay instance"),
-                    joined(word("address="), host(instance.address())),
-                    joined(word("interface="), networkInterface(candidate.iface())),
-                    joined(word("network="), whole(networks.getOrDefault(instance.address(), 0))));
-                if (!plan.spec().routed()) {
-                  peers(file, instance, candidate);
-                }
-                if (kept.contains(instance.address())) {
-                  file.line(
-                      word(NodeHead.KEEP),
-                      joined(word("address="), host(instance.address())),
-                      joined(word("interface="), networkInterface(candidate.iface())),
-                      joined(word("source="), address(candidate.source())));
-                }
-              });
+      IpAddress address = instance.address();
+      Candidate self = instance.candidate(head.node()).orElse(null);
+      if (self == null) {
+        continue;
+      }
+      vips.add(new Vip(address, self.iface(), OptionalInt.of(networks.getOrDefault(address, 0))));
+      List<IpAddress> others = instance.peers(self).stream().sorted().toList();
+      if (!plan.spec().routed() && !others.isEmpty()) {
+        peers.add(new Peers(address, self.source(), others));
+      }
+      if (kept.contains(address)) {
+        keeps.add(new Keep(address, self.iface(), self.source()));
+      }
     }
-    return file.text();
-  }
-
-  /** The nodes that share their lists of clients. With keepalived, they are its VRRP peers. */
-  private static void peers(ConfigWriter file, Instance instance, Candidate self) {
-    ConfigWord[] others =
-        instance.candidates().stream()
-            .filter(other -> !other.equals(self))
-            .map(Candidate::source)
-            .sorted()
-            .flatMap(source -> Stream.of(word(","), address(source)))
-            .skip(1)
-            .toArray(ConfigWord[]::new);
-    if (others.length > 0) {
-      file.line(
-          word("# mainstay peers"),
-          joined(word("address="), host(instance.address())),
-          joined(word("source="), address(self.source())),
-          joined(word("others="), joined(others)));
-    }
+    return NodeConfig.ofNetworks(head, vips, peers, keeps);
   }
 }

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.plan;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -58,6 +59,18 @@ public record EndpointPlan(
   public record Instance(IpAddress address, int routerId, List<Candidate> candidates) {
     public Instance {
       candidates = List.copyOf(candidates);
+    }
+
+    public Optional<Candidate> candidate(String node) {
+      return candidates.stream().filter(candidate -> candidate.node().equals(node)).findFirst();
+    }
+
+    /** The source addresses of the other candidates. */
+    public List<IpAddress> peers(Candidate self) {
+      return candidates.stream()
+          .filter(other -> !other.equals(self))
+          .map(Candidate::source)
+          .toList();
     }
   }
 

@@ -31,14 +31,6 @@ public record Timing(int advertisementMillis) {
   }
 
   /**
-   * If keepalived is delayed for longer than this, it may soon lose its address. The value is two
-   * advertisement intervals, but at most ten seconds, because keepalived accepts no more.
-   */
-  public int lateMillis() {
-    return Math.min(2 * advertisementMillis, 10_000);
-  }
-
-  /**
    * Time until another node certainly has the address of a dead one: three advertisements, at most
    * one more for skew ((256 - priority) / 256 of an interval), and half of that for a busy node.
    */

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.dataplane.AddressLifetime;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
@@ -124,7 +125,9 @@ public final class ColdStart {
     return switch (of(seen).truth()) {
       case TRUE -> false;
       case FALSE -> true;
-      case UNKNOWN -> AddressLifetime.wasNeeded(seen.nodeConfigs().values());
+      case UNKNOWN ->
+          NodeConfig.any(
+              seen.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
     };
   }
 

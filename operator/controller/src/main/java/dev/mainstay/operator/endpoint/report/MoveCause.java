@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
@@ -14,6 +13,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.SwitchoverEnd;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
@@ -103,7 +103,7 @@ final class MoveCause {
   /** What had the address on the old holder. */
   private static String program(Transition move, Snapshot seen) {
     String text = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
-    return text.isEmpty() || NodeHead.runsVrrp(text) ? "Keepalived" : "KubeVip";
+    return text.isEmpty() || NodeConfig.read(text).runsVrrp() ? "Keepalived" : "KubeVip";
   }
 
   /**

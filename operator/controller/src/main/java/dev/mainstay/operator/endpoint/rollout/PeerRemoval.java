@@ -5,24 +5,14 @@ import dev.mainstay.operator.endpoint.rollout.Step.Cause;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
 import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Ends VRRP on a node that leaves, or that has to join again with another address. */
 final class PeerRemoval {
-  /** Virtual IP, interface and source address of a VRRP instance, in the order of the renderer. */
-  private static final Pattern INSTANCE =
-      Pattern.compile(
-          "^vrrp_instance (\\S+) \\{$(?:\\n"
-              + " +.*)*?\\n"
-              + " +interface (\\S+)(?:\\n"
-              + " +.*)*?\\n"
-              + " +unicast_src_ip (\\S+)",
-          Pattern.MULTILINE);
 
   private PeerRemoval() {}
 
@@ -73,11 +63,17 @@ final class PeerRemoval {
     if (s.nodeConfigs().size() < 2) {
       return false;
     }
-    Map<String, String> written = places(s.nodeConfigs().getOrDefault(node, ""));
-    return places(Peers.wanted(s, node)).entrySet().stream()
+    NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
+    return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
         .anyMatch(
-            place ->
-                !written.getOrDefault(place.getKey(), place.getValue()).equals(place.getValue()));
+            wanted ->
+                written
+                    .vrrp(wanted.address())
+                    .filter(
+                        old ->
+                            !old.nic().equals(wanted.nic())
+                                || !old.source().equals(wanted.source()))
+                    .isPresent());
   }
 
   /**
@@ -97,14 +93,6 @@ final class PeerRemoval {
                                 + " Node if it is gone for good.")
                             .formatted(node, down)))
         : Optional.empty(); // it is no longer selected
-  }
-
-  /** By virtual IP, the interface and source address in this configuration. */
-  private static Map<String, String> places(String text) {
-    return INSTANCE
-        .matcher(text)
-        .results()
-        .collect(Collectors.toMap(m -> m.group(1), m -> m.group(2) + " " + m.group(3)));
   }
 
   /**

@@ -1,10 +1,11 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
 import dev.mainstay.operator.endpoint.rollout.Step.RestoreConfigs;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ final class Peers {
     return members(s).stream()
         .filter(node -> s.up(node) && !isCurrent(s, node) && s.refusesToStart(node))
         // A change of the provider has its own order.
-        .filter(node -> NodeHead.runsVrrp(wanted(s, node)))
+        .filter(node -> NodeConfig.read(wanted(s, node)).runsVrrp())
         .map(node -> Adoption.write(s, node))
         .filter(step -> !step.isPassive())
         .findFirst();
@@ -164,7 +165,7 @@ final class Peers {
     boolean keepalived =
         Stream.of(s.nodeConfigs(), s.wantedConfigs())
             .flatMap(texts -> texts.values().stream())
-            .anyMatch(NodeHead::runsVrrp);
+            .anyMatch(text -> NodeConfig.read(text).runsVrrp());
     return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived
         ? Optional.empty()
         : joiner(s).map(node -> new WriteConfig(node, wanted(s, node)));

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
 import java.util.Set;
@@ -19,17 +19,17 @@ final class ProviderChange {
 
   /** Whether some nodes have changed, or one of the programs has ended and the other not begun. */
   static boolean hasBegun(RolloutState s) {
-    boolean keepalived = s.nodeConfigs().values().stream().anyMatch(NodeHead::runsVrrp);
-    boolean others = s.nodeConfigs().values().stream().anyMatch(text -> !NodeHead.runsVrrp(text));
+    boolean keepalived = NodeConfig.any(s.nodeConfigs().values(), NodeConfig::runsVrrp);
+    boolean others = NodeConfig.any(s.nodeConfigs().values(), config -> !config.runsVrrp());
     // Somebody may have deleted the DaemonSets of kube-vip.
     boolean lost = !keepalived && others && predecessor(s).isEmpty() && returns(s);
     return lost
         || (keepalived && (others || !predecessor(s).isEmpty()))
-        || NodeHead.keepsAny(s.nodeConfigs());
+        || NodeConfig.any(s.nodeConfigs().values(), NodeConfig::keepsAny);
   }
 
   private static boolean returns(RolloutState s) {
-    return s.wantedConfigs().values().stream().anyMatch(NodeHead::runsVrrp);
+    return NodeConfig.any(s.wantedConfigs().values(), NodeConfig::runsVrrp);
   }
 
   /** Whether the addresses are about to pass to another program. No planned move begins then. */
@@ -83,8 +83,8 @@ final class ProviderChange {
    */
   static Optional<Step> mayNotEndKeepalived(RolloutState s, String node) {
     boolean ends =
-        NodeHead.runsVrrp(s.nodeConfigs().getOrDefault(node, ""))
-            && !NodeHead.runsVrrp(Peers.wanted(s, node))
+        NodeConfig.read(s.nodeConfigs().getOrDefault(node, "")).runsVrrp()
+            && !NodeConfig.read(Peers.wanted(s, node)).runsVrrp()
             // While kube-vip runs, keepalived only waits for it.
             && s.templates().keySet().stream().noneMatch(Component::further);
     return ends && !s.holders().isEmpty()

@@ -98,7 +98,11 @@ public record RolloutState(
    * @param overdue components that have been out on this node for too long
    */
   public record Node(
-      boolean up, boolean able, Optional<String> configHash, String refused, Set<Component> overdue) {
+      boolean up,
+      boolean able,
+      Optional<String> configHash,
+      String refused,
+      Set<Component> overdue) {
     public Node {
       overdue = Set.copyOf(overdue);
     }

@@ -62,8 +62,8 @@ public sealed interface Step {
   record ReplacePod(Component component, String node, String pod) implements Step {}
 
   /**
-   * Write one node's configuration, and change an annotation of its pod, so that the
-   * kubelet updates the pod's volume.
+   * Write one node's configuration, and change an annotation of its pod, so that the kubelet
+   * updates the pod's volume.
    */
   record WriteConfig(String node, String text) implements Step {}
 

@@ -1,13 +1,13 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,12 +16,8 @@ import java.util.stream.Collectors;
  * conflict are written.
  */
 final class WritesWhileContested {
-  private static final Pattern SOURCE = Pattern.compile("(?m)^ *unicast_src_ip (\\S+)$");
 
   private WritesWhileContested() {}
-
-  /** A line of a VRRP instance by which a member recognises the other members. */
-  private record Introduction(String instance, String line) {}
 
   /**
    * keepalived drops the advertisements of a node that is not in its list of peers, or that has
@@ -52,7 +48,9 @@ final class WritesWhileContested {
       return Optional.empty();
     }
     // A configuration for kube-vip ends a keepalived, and cannot start one.
-    if (Peers.outdated(s).filter(node -> NodeHead.runsVrrp(Peers.wanted(s, node))).isPresent()) {
+    if (Peers.outdated(s)
+        .filter(node -> NodeConfig.read(Peers.wanted(s, node)).runsVrrp())
+        .isPresent()) {
       return Optional.of(new Wait(EndpointReason.WAITING_FOR_HOLDER, s.doubt()));
     }
     return Peers.joiner(s)
@@ -65,30 +63,25 @@ final class WritesWhileContested {
                         .formatted(node, s.doubt())));
   }
 
+  /** An address that the node does not run yet can wait. */
   private static boolean ignoresMember(RolloutState s, String node) {
-    Set<String> members =
+    Set<IpAddress> members =
         s.nodeConfigs().values().stream()
-            .flatMap(text -> SOURCE.matcher(text).results())
-            .map(source -> source.group(1))
+            .flatMap(text -> NodeConfig.read(text).vrrp().stream())
+            .map(Vrrp::source)
             .collect(Collectors.toSet());
-    String written = s.nodeConfigs().getOrDefault(node, "");
-    Set<Introduction> missing = introductions(Peers.wanted(s, node), members);
-    missing.removeAll(introductions(written, members));
-    // An address that the node does not run yet can wait.
-    return missing.stream().anyMatch(i -> written.contains(i.instance()));
+    NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
+    return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
+        .anyMatch(
+            wanted ->
+                written
+                    .vrrp(wanted.address())
+                    .filter(old -> ignores(old, wanted, members))
+                    .isPresent());
   }
 
-  private static Set<Introduction> introductions(String text, Set<String> members) {
-    Set<Introduction> found = new HashSet<>();
-    String instance = "";
-    for (String line : text.lines().map(String::strip).toList()) {
-      if (line.startsWith("vrrp_instance ")) {
-        instance = line;
-      } else if (line.startsWith("virtual_router_id ")
-          || members.stream().anyMatch(member -> line.equals(member + " min_ttl 255"))) {
-        found.add(new Introduction(instance, line));
-      }
-    }
-    return found;
+  private static boolean ignores(Vrrp old, Vrrp wanted, Set<IpAddress> members) {
+    return old.routerId() != wanted.routerId()
+        || !wanted.peers().stream().filter(members::contains).allMatch(old.peers()::contains);
   }
 }

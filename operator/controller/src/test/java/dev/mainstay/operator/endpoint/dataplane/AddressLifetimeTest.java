@@ -3,14 +3,19 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
+import dev.mainstay.operator.endpoint.kubevip.BgpProvider;
+import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
-import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.endpoint.rollout.Provider;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,13 +58,22 @@ class AddressLifetimeTest {
             List.of(new Instance(ip("192.0.2.100"), 51, candidates)),
             new Allocation(0, Map.of()),
             needed);
-    var file = new ConfigWriter();
+    Provider renderer =
+        switch (provider) {
+          case "keepalived" -> new KeepalivedProvider();
+          case "BGP" -> new BgpProvider("image", plan.spec().kubeVip().bgp());
+          default -> new KubeVipProvider("image", plan.spec().kubeVip().lease());
+        };
 
     // When
-    AddressLifetime.write(file, plan);
+    String text = renderer.texts(new SnapshotBuilder(plan.spec()).build(), plan).get("cp-1");
 
     // Then
-    assertThat(file.text().replace("# mainstay lifetime", "").strip()).isEqualTo(lifetime);
-    assertThat(AddressLifetime.wasNeeded(List.of(file.text()))).isEqualTo(needed);
+    assertThat(
+            text.lines()
+                .filter(line -> line.contains("lifetime"))
+                .collect(Collectors.joining())
+                .replace("# mainstay lifetime ", ""))
+        .isEqualTo(lifetime);
   }
 }

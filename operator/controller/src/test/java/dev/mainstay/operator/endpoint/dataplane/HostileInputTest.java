@@ -8,7 +8,7 @@ import dev.mainstay.api.v1alpha1.HealthCheck;
 import dev.mainstay.operator.endpoint.HostileTexts;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedRenderer;
+import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
@@ -79,7 +79,7 @@ class HostileInputTest {
     var peer = new Candidate("cp-2", "eth0", ip("192.0.2.12"), 170, false);
     var instance = new Instance(ip("192.0.2.100"), 51, List.of(self, peer));
     EndpointPlan plan = plan(endpoint, Specs.with("port: 8443"), List.of(), List.of(instance));
-    return KeepalivedRenderer.render(plan, node, 1, new Timing(100));
+    return NodeTexts.config(plan, node, 1, new Timing(100)).text();
   }
 
   private static EndpointPlan plan(

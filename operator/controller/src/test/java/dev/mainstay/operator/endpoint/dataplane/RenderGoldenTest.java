@@ -4,7 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedRenderer;
+import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
@@ -120,7 +120,7 @@ class RenderGoldenTest {
 
     for (String node : plan.candidates()) {
       // When
-      String text = KeepalivedRenderer.render(plan, node, 7, plan.timing());
+      String text = NodeTexts.config(plan, node, 7, plan.timing()).text();
 
       // Then
       golden.expect(node + ".conf", text);

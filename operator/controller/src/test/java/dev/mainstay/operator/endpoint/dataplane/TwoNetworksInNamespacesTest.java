@@ -4,7 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedRenderer;
+import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
@@ -132,7 +132,7 @@ class TwoNetworksInNamespacesTest {
             new Allocation(0, Map.of()));
     for (String node : plan.candidates()) {
       Files.writeString(
-          directory.resolve(node + ".both"), KeepalivedRenderer.render(plan, node, 1, TIMING));
+          directory.resolve(node + ".both"), NodeTexts.config(plan, node, 1, TIMING).text());
     }
     return DataPlaneImage.nodes(
         directory, "three-nodes", ". /check/nodes.sh\n. /check/networks.sh\n" + script);

@@ -49,7 +49,9 @@ class DataPlanesTest {
         new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
     var agents =
         new DataPlanes.Agents(
-            written.isEmpty() ? Map.of() : Map.of(written, "# instance address=" + VIP + "/32"),
+            written.isEmpty()
+                ? Map.of()
+                : Map.of(written, "# mainstay instance address=" + VIP + "/32"),
             Map.of("cp-1", report),
             awaiting);
     var own =

@@ -65,7 +65,7 @@ class KubeVipProviderTest {
             node("3", "eth0", "eth1"));
 
     // When
-    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800);
+    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
 
     // Then
     Golden.of("children", "kube-vip-three-nodes").expect("cp-1.conf", texts.get("cp-1"));
@@ -78,7 +78,7 @@ class KubeVipProviderTest {
     EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", node("1", "eth0", "eth1"));
 
     // When
-    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800);
+    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
     Map<Component, Workload> workloads = provider.workloads(plan, texts, SETTINGS);
 
     // Then
@@ -134,7 +134,7 @@ class KubeVipProviderTest {
         plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
 
     // When
-    Map<String, String> written = NodeTexts.of(before, 1, Map.of(), Map.of(), 0);
+    Map<String, String> written = NodeTexts.of(before, 1, Map.of(), Map.of(), 0, 0);
     EndpointPlan after = plan("virtualIPs: [{address: 198.51.100.100}]", nodes);
 
     // Then
@@ -149,7 +149,7 @@ class KubeVipProviderTest {
     NodeFacts[] nodes = {node("1", "eth0", "eth1"), node("2", "eth0", "eth1")};
     EndpointPlan plan =
         plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
-    Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), Map.of(), 0);
+    Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), Map.of(), 0, 0);
     var run =
         new SwitchoverRun(
             "cp-2", List.of("cp-1"), List.of("198.51.100.100"), "Requested", "", null, null, null);
@@ -214,7 +214,7 @@ class KubeVipProviderTest {
   private List<String> leases(EndpointPlan plan, Map<String, String> written) {
     Map<Component, Workload> all =
         new TreeMap<>(
-            provider.workloads(plan, NodeTexts.of(plan, 2, written, Map.of(), 0), SETTINGS));
+            provider.workloads(plan, NodeTexts.of(plan, 2, written, Map.of(), 0, 0), SETTINGS));
     return all.entrySet().stream()
         .map(
             workload -> {

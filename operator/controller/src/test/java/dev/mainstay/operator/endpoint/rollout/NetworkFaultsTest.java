@@ -6,9 +6,9 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
@@ -72,7 +72,7 @@ class NetworkFaultsTest {
     // Then
     assertRollsOut(cluster);
     assertThat(cluster.nodes.written.values())
-        .noneMatch(text -> NodeHead.names(text, ip(address(1))));
+        .noneMatch(text -> NodeConfig.read(text).has(ip(address(1))));
   }
 
   @ParameterizedTest
@@ -105,7 +105,9 @@ class NetworkFaultsTest {
         .as("steps before the first kube-vip")
         .last()
         .matches(
-            step -> step instanceof Step.WriteConfig w && NodeHead.keeps(w.text(), ip(address(1))));
+            step ->
+                step instanceof Step.WriteConfig w
+                    && NodeConfig.read(w.text()).keeps(ip(address(1))));
   }
 
   /** Node 1 has both Leases at first. */

@@ -9,7 +9,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -20,6 +19,8 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -125,7 +126,7 @@ final class NetworkedCluster {
       }
       case Step.WriteConfig w -> {
         nodes.written.put(w.node(), w.text());
-        if (SwitchoverText.takes(w.text()) && NodeHead.runsVrrp(w.text())) {
+        if (SwitchoverText.takes(w.text()) && NodeConfig.read(w.text()).runsVrrp()) {
           wanted.stream()
               .filter(network -> status.switchover().run().addresses().contains(address(network)))
               .forEach(network -> pass(network, w.node()));

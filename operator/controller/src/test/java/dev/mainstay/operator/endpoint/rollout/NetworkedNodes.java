@@ -3,9 +3,9 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 
-import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class NetworkedNodes {
 
   /** It waits until kube-vip has ended. */
   boolean runsKeepalived(String node, int network) {
-    return NodeHead.runsVrrp(written.getOrDefault(node, ""), ip(address(network)))
+    return NodeConfig.read(written.getOrDefault(node, "")).vrrp(ip(address(network))).isPresent()
         && !pods.containsKey(kubeVip(network));
   }
 
@@ -124,7 +124,7 @@ final class NetworkedNodes {
         String own = "10.0.%d.%s/24".formatted(network, node);
         nics.add(new NodeReport.Nic("eth" + network, null, prefixes(own)));
       }
-      if (NodeHead.names(text, ip(address(network)))) {
+      if (NodeConfig.read(text).has(ip(address(network)))) {
         String state = !online || !competes(node, network) ? "FAULT" : has ? "MASTER" : "BACKUP";
         vrrp.add(new NodeReport.Vrrp(ip(address(network)), "eth" + network, state, null, has));
       }

@@ -69,7 +69,8 @@ class RemovalTest {
   @Test
   void ofSeveralHoldersOnlyTheLastOneMayKeepAnAddress() {
     Set<String> both = Set.of("cp-1", "cp-2");
-    assertThat(Removal.next(holding(both, both))).isEqualTo(new RemoveConfigs(Set.of("cp-1"), false));
+    assertThat(Removal.next(holding(both, both)))
+        .isEqualTo(new RemoveConfigs(Set.of("cp-1"), false));
     assertThat(Removal.next(holding(Set.of("cp-2"), both))).isInstanceOf(Wait.class);
     assertThat(Removal.next(holding(Set.of("cp-2"), Set.of("cp-2"))))
         .isEqualTo(new RemoveConfigs(Set.of("cp-2"), true));

@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
 import dev.mainstay.operator.endpoint.rollout.Step.Stop;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
+import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;

@@ -17,6 +17,7 @@ import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Decision;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
+import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.time.Instant;
@@ -278,7 +279,8 @@ class SwitchoversTest {
 
     // Then
     assertThat(
-            steps.stream().filter(s -> s instanceof WriteConfig w && SwitchoverText.takes(w.text())))
+            steps.stream()
+                .filter(s -> s instanceof WriteConfig w && SwitchoverText.takes(w.text())))
         .hasSize(1);
     assertThat(cluster.holder).isEqualTo("b");
     assertThat(cluster.status.run().result()).isEqualTo(Result.Completed);

@@ -65,11 +65,11 @@ class WritesWhileContestedTest {
       String what, String writtenLine, String wantedLine, boolean isWritten) {
     // Given
     FakeCluster cluster = split("a", "b", "c");
-    String block = "vrrp_instance 192.0.2.100 {\n    %s\n}\n";
-    String old = cluster.text("c") + block.formatted(writtenLine == null ? "" : writtenLine);
+    String text = cluster.text("c").replace("}", "    %s\n}");
+    String old = text.formatted(writtenLine == null ? "" : writtenLine);
     cluster.written.put("c", old);
     cluster.running.put("c", old);
-    String wanted = cluster.text("c") + block.formatted(wantedLine == null ? "" : wantedLine);
+    String wanted = text.formatted(wantedLine == null ? "" : wantedLine);
     cluster.texts.put("c", wanted);
     cluster.want("v2"); // the roll-out waits, because it would replace healthy pods
 

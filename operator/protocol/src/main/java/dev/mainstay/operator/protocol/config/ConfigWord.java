@@ -2,8 +2,6 @@ package dev.mainstay.operator.protocol.config;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
-import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +21,6 @@ public final class ConfigWord {
   private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,14}");
   private static final Pattern PATH =
       Pattern.compile("/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*");
-  private static final int LONGEST_LABEL = 15;
 
   private final String text;
 
@@ -71,9 +68,14 @@ public final class ConfigWord {
     return new ConfigWord(matching(PATH, text, "path"));
   }
 
+  /** Whether VRRPv3 can have this time between its advertisements. */
+  public static boolean isInterval(int millis) {
+    return millis >= 10 && millis <= 40_950 && millis % 10 == 0;
+  }
+
   /** Seconds with two decimals, the resolution of VRRPv3. */
   public static ConfigWord centis(int millis) {
-    if (millis < 10 || millis > 40_950 || millis % 10 != 0) {
+    if (!isInterval(millis)) {
       throw new IllegalArgumentException("not a VRRPv3 interval: " + millis + " ms");
     }
     return new ConfigWord("%d.%02d".formatted(millis / 1000, millis % 1000 / 10));
@@ -99,17 +101,6 @@ public final class ConfigWord {
     return new ConfigWord(ip + ":" + port(port).text);
   }
 
-  /**
-   * Label of a virtual IP, by which the agent finds addresses that were left behind. Empty for
-   * IPv6, which has no labels, and if the name of the interface is too long for a label.
-   */
-  public static ConfigWord label(IpAddress ip, String nic, PortSlot slot) {
-    String label = networkInterface(nic).text + ":ms" + whole(slot.number()).text;
-    return ip.family() == Family.IPV6 || label.length() > LONGEST_LABEL
-        ? new ConfigWord("")
-        : new ConfigWord("label " + label);
-  }
-
   /** The label of an address for keepalived; nothing for an empty text. */
   public static ConfigWord label(String text) {
     return new ConfigWord(text.isEmpty() ? "" : "label " + matching(LABEL, text, "label"));
@@ -118,14 +109,6 @@ public final class ConfigWord {
   /** Tokens without a space between them. */
   public static ConfigWord joined(ConfigWord... parts) {
     return new ConfigWord(Arrays.stream(parts).map(ConfigWord::text).collect(Collectors.joining()));
-  }
-
-  public static ConfigWord ip(dev.mainstay.operator.protocol.net.IpAddress ip) {
-    return new ConfigWord(ip.toString());
-  }
-
-  public static ConfigWord prefix(dev.mainstay.operator.protocol.net.IpAddress ip) {
-    return new ConfigWord(ip.hostPrefix().toString());
   }
 
   public String text() {

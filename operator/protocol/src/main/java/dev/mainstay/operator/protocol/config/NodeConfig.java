@@ -1,9 +1,11 @@
 package dev.mainstay.operator.protocol.config;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * What the operator tells one node. As a text it is a keepalived.conf that begins with comments for
@@ -137,9 +139,27 @@ public record NodeConfig(
     return NodeConfigReader.read(text);
   }
 
+  /** Whether any of these texts has such a configuration. */
+  public static boolean any(Collection<String> texts, Predicate<NodeConfig> such) {
+    return texts.stream().map(NodeConfig::read).anyMatch(such);
+  }
+
   /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
   public String text() {
     return NodeConfigWriter.write(this);
+  }
+
+  /**
+   * The same with the generation of a stored text, if only that differs. The agent would apply a
+   * new one without a reason.
+   */
+  public NodeConfig replacing(String stored) {
+    long old = read(stored).head.generation;
+    var kept =
+        new Head(
+            head.endpoint, head.node, old, head.takeoverMillis, head.ports, head.lifetimeSeconds);
+    var same = new NodeConfig(kept, awaitedPort, vips, takes, peers, keeps, healthPorts, vrrp);
+    return same.text().equals(stored) ? same : this;
   }
 
   public NodeConfig awaiting(int port) {
@@ -152,6 +172,10 @@ public record NodeConfig(
 
   public boolean keeps(IpAddress address) {
     return keeps.stream().anyMatch(keep -> keep.address().equals(address));
+  }
+
+  public boolean keepsAny() {
+    return !keeps.isEmpty();
   }
 
   /** Whether keepalived moves the virtual IPs. */

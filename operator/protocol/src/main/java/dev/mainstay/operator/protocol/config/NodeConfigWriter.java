@@ -1,13 +1,13 @@
 package dev.mainstay.operator.protocol.config;
 
+import static dev.mainstay.operator.protocol.config.ConfigWord.address;
 import static dev.mainstay.operator.protocol.config.ConfigWord.centis;
-import static dev.mainstay.operator.protocol.config.ConfigWord.ip;
+import static dev.mainstay.operator.protocol.config.ConfigWord.host;
 import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.label;
 import static dev.mainstay.operator.protocol.config.ConfigWord.name;
 import static dev.mainstay.operator.protocol.config.ConfigWord.networkInterface;
 import static dev.mainstay.operator.protocol.config.ConfigWord.port;
-import static dev.mainstay.operator.protocol.config.ConfigWord.prefix;
 import static dev.mainstay.operator.protocol.config.ConfigWord.tenths;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
@@ -90,7 +90,7 @@ final class NodeConfigWriter {
   }
 
   private void vip(Vip vip) {
-    ConfigWord address = joined(word("address="), prefix(vip.address()));
+    ConfigWord address = joined(word("address="), host(vip.address()));
     ConfigWord nic = joined(word("interface="), networkInterface(vip.nic()));
     ConfigWord network =
         vip.network().isEmpty()
@@ -102,7 +102,7 @@ final class NodeConfigWriter {
     }
     for (Peers peers : config.peers()) {
       if (peers.address().equals(vip.address())) {
-        ConfigWord others = list(word(","), peers.others().stream().map(ConfigWord::ip));
+        ConfigWord others = list(word(","), peers.others().stream().map(ConfigWord::address));
         file.line(
             word("# mainstay peers"),
             address,
@@ -118,7 +118,7 @@ final class NodeConfigWriter {
   }
 
   private static ConfigWord source(IpAddress source) {
-    return joined(word("source="), ip(source));
+    return joined(word("source="), address(source));
   }
 
   private void global() {
@@ -192,7 +192,8 @@ final class NodeConfigWriter {
                 file.block(
                     () -> {
                       file.line(
-                          joined(word("file \"/run/mainstay/source-"), ip(source), word("\"")));
+                          joined(
+                              word("file \"/run/mainstay/source-"), address(source), word("\"")));
                       file.line(word("weight 0"));
                     },
                     word("track_file"),
@@ -205,7 +206,7 @@ final class NodeConfigWriter {
   }
 
   private static ConfigWord trackFile(IpAddress source) {
-    return joined(word("source_"), ip(source));
+    return joined(word("source_"), address(source));
   }
 
   private void instance(Vrrp vrrp) {
@@ -220,13 +221,13 @@ final class NodeConfigWriter {
           file.line(word("virtual_router_id"), whole(vrrp.routerId()));
           file.line(word("priority"), whole(vrrp.priority()));
           file.line(word("advert_int"), centis(vrrp.intervalMillis()));
-          file.line(word("unicast_src_ip"), ip(vrrp.source()));
+          file.line(word("unicast_src_ip"), address(vrrp.source()));
           file.line(word("check_unicast_src"));
           peers(vrrp);
           file.block(
               () ->
                   file.line(
-                      prefix(vrrp.address()),
+                      host(vrrp.address()),
                       word("dev"),
                       networkInterface(vrrp.nic()),
                       label(vrrp.label())),
@@ -237,7 +238,7 @@ final class NodeConfigWriter {
           }
         },
         word("vrrp_instance"),
-        ip(vrrp.address()));
+        address(vrrp.address()));
   }
 
   private void peers(Vrrp vrrp) {
@@ -251,7 +252,7 @@ final class NodeConfigWriter {
     // Each peer needs a line of its own. keepalived silently ignores the others on a line, and then
     // two nodes hold the address.
     file.block(
-        () -> vrrp.peers().forEach(peer -> file.line(ip(peer), word("min_ttl 255"))),
+        () -> vrrp.peers().forEach(peer -> file.line(address(peer), word("min_ttl 255"))),
         word("unicast_peer"));
   }
 

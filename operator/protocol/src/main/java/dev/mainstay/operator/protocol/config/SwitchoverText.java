@@ -80,6 +80,11 @@ public final class SwitchoverText {
     return joined(lines);
   }
 
+  /** Whether this is the configuration of a target. */
+  public static boolean takes(String text) {
+    return !NodeConfig.read(text).takes().isEmpty();
+  }
+
   private static boolean holdsBack(String line) {
     return line.equals(NOPREEMPT) || line.startsWith(DELAY);
   }

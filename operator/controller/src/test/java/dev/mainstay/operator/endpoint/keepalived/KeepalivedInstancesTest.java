@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class KeepalivedRendererTest {
+class KeepalivedInstancesTest {
   @ParameterizedTest(name = "priority {0}, router id {1}, advertisements {2} ms, peer {3}")
   @CsvSource({
     "0,   51, 100, 192.0.2.12",
@@ -39,7 +39,7 @@ class KeepalivedRendererTest {
             new Candidate("cp-2", "eth0", ip(peer), 170, false));
 
     // When and Then
-    assertThatThrownBy(() -> KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(millis)))
+    assertThatThrownBy(() -> NodeTexts.config(plan, "cp-1", 1, new Timing(millis)).text())
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -50,7 +50,7 @@ class KeepalivedRendererTest {
         plan(51, new Candidate("cp-1", "enx001122334455", ip("192.0.2.11"), 254, false));
 
     // When
-    String text = KeepalivedRenderer.render(plan, "cp-1", 1, new Timing(100));
+    String text = NodeTexts.config(plan, "cp-1", 1, new Timing(100)).text();
 
     // Then
     assertThat(text).contains("192.0.2.100/32 dev enx001122334455\n");

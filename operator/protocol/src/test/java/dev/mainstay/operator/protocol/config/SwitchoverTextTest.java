@@ -1,4 +1,4 @@
-package dev.mainstay.operator.endpoint.rollout;
+package dev.mainstay.operator.protocol.config;
 
 import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +16,7 @@ class SwitchoverTextTest {
   @Test
   void targetTextDiffersInThreeLinesAndIsReversible() throws IOException {
     // Given
-    String text = read("three-nodes/cp-3.conf");
+    String text = read("three-nodes/cp-3.conf").replace("dynamic_interfaces", "of_another_version");
 
     // When
     String taking = SwitchoverText.taking(text, ips("192.0.2.100"));
@@ -32,8 +32,8 @@ class SwitchoverTextTest {
                     # mainstay instance address=192.0.2.100/32 interface=eth0
                     # mainstay take address=192.0.2.100/32 interface=eth0
                     """));
-    assertThat(SwitchoverText.takes(taking)).isTrue();
-    assertThat(SwitchoverText.takes(text)).isFalse();
+    assertThat(NodeConfig.read(taking).takes()).isEqualTo(NodeConfig.read(text).vips());
+
     assertThat(SwitchoverText.taking(taking, ips("192.0.2.100"))).isEqualTo(taking);
     assertThat(SwitchoverText.settled(taking)).isEqualTo(text);
     assertThat(SwitchoverText.settled(text)).isEqualTo(text);
