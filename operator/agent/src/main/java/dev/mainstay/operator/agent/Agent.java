@@ -2,7 +2,6 @@ package dev.mainstay.operator.agent;
 
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.Adoption;
-import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.Reannouncement;
 import dev.mainstay.operator.agent.addresses.StrayAddressCleanup;
 import dev.mainstay.operator.agent.addresses.Takeover;
@@ -11,6 +10,7 @@ import dev.mainstay.operator.agent.config.ConfigLoader;
 import dev.mainstay.operator.agent.handover.HandoverToKeepalived;
 import dev.mainstay.operator.agent.handover.HandoverToKubeVip;
 import dev.mainstay.operator.agent.handover.KeepalivedShutdown;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.Machine;
@@ -18,7 +18,6 @@ import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.redirect.Redirect;
 import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.report.ReportBuilder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import dev.mainstay.operator.agent.watchdog.KubeVipWatchdog;
 import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
@@ -86,9 +85,8 @@ public final class Agent {
     this.sources = sources;
     this.programs = new LocalHealthChecks(machine);
     this.executor = new ActionExecutor(machine);
-    var holders = new HolderCheck(machine, () -> {});
-    this.wait = new HandoverToKeepalived(machine, holders, executor);
-    this.keep = new HandoverToKubeVip(machine, holders, executor);
+    this.wait = new HandoverToKeepalived(machine);
+    this.keep = new HandoverToKubeVip(machine);
     this.configuration =
         new ConfigLoader(machine, source, this::observe, adoption, takeover, this::guard);
     this.redirect = new Redirect(machine, this::watchKeepalived);
@@ -155,7 +153,7 @@ public final class Agent {
   }
 
   private void watchKubeVip() {
-    KeepalivedText active = machine.files().active();
+    AgentConfig active = machine.files().active();
     if (!active.isKeepalived()) {
       kubeVip.observe(
           active,
@@ -201,8 +199,8 @@ public final class Agent {
 
   /** Whether the configuration in force has work for {@link #await}. */
   public boolean mayPass() {
-    KeepalivedText active = machine.files().active();
-    return active.awaits() || !active.keeps().isEmpty();
+    AgentConfig active = machine.files().active();
+    return active.awaits() || !active.all().keeps().isEmpty();
   }
 
   /** kube-vip asks the load balancers the same before it announces an address by BGP. */
@@ -214,7 +212,7 @@ public final class Agent {
   }
 
   private NodeSnapshot observe() {
-    KeepalivedText active = machine.files().active();
+    AgentConfig active = machine.files().active();
     return new NodeSnapshot(
         machine.time().millis(),
         active,

@@ -1,9 +1,13 @@
 package dev.mainstay.operator.agent;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.agent.config.ConfigFolder;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.report.HostFiles;
@@ -33,7 +37,7 @@ class AgentTest {
   void start() throws IOException {
     run = folder.resolve("run");
     vip = Files.createDirectories(folder.resolve("vip"));
-    node.neighbours.put("192.0.2.12", List.of("02:00:00:00:00:12"));
+    node.neighbours.put(ip("192.0.2.12"), List.of("02:00:00:00:00:12"));
     restart();
   }
 
@@ -52,21 +56,7 @@ class AgentTest {
   }
 
   private static String text(String name, int generation) {
-    return """
-    # mainstay endpoint=main node=%s generation=%d
-    # mainstay instance address=192.0.2.100/32 interface=eth0
-    vrrp_instance 192.0.2.100 {
-        interface eth0
-        virtual_router_id 51
-        priority 254
-        advert_int 0.10
-        unicast_src_ip 192.0.2.11
-        unicast_peer {
-            192.0.2.12 min_ttl 255
-        }
-    }
-    """
-        .formatted(name, generation);
+    return ConfigBuilder.keepalived().of(name, generation).text();
   }
 
   /** keepalived runs with the configuration in force, answers, and has this state. */
@@ -81,6 +71,13 @@ class AgentTest {
     Files.writeString(run.resolve("vrrp/192.0.2.100"), state + " 2026-01-01T00:00:00.000Z\n");
     node.processes.put(10L, 'S');
     node.processes.put(11L, 'S');
+  }
+
+  private void hold() throws IOException {
+    tell("cp-1", 1);
+    rounds(1);
+    keepalived("MASTER");
+    node.add("192.0.2.100/32", "eth0");
   }
 
   private String rounds(int count) {
@@ -217,7 +214,7 @@ class AgentTest {
   @Test
   void keepalivedDoesNotStartWhileForeignMachineHasTheAddress() throws IOException {
     // Given
-    node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:99"));
+    node.neighbours.put(ip("192.0.2.100"), List.of("02:00:00:00:00:99"));
 
     // When
     tell("cp-1", 1);
@@ -288,12 +285,10 @@ class AgentTest {
   @Test
   void deadKeepalivedLosesAddressWhileAgentSearchesForHolderOfAnother() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
-    node.add("192.0.2.100/32", "eth0");
-    String last = text("cp-1", 2).replace("priority 254", "priority 86");
-    String both = last + last.replace("192.0.2.100", "192.0.2.101");
+    hold();
+    String both =
+        ConfigBuilder.keepalived(vrrp("192.0.2.100", "eth0", 86), vrrp("192.0.2.101", "eth0", 86))
+            .text();
     Files.writeString(vip.resolve("cp-2.conf"), both);
     Files.writeString(vip.resolve("cp-1.conf"), both);
 
@@ -358,10 +353,7 @@ class AgentTest {
   @Test
   void addressThatTheClusterUsesStaysAfterRemoval() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
-    node.add("192.0.2.100/32", "eth0");
+    hold();
 
     // When
     Files.writeString(vip.resolve("removed"), "true\nkeep 192.0.2.100/32");
@@ -391,10 +383,7 @@ class AgentTest {
   @Test
   void addressesOfDeadKeepalivedAreRemoved() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
-    node.add("192.0.2.100/32", "eth0");
+    hold();
 
     // When
     node.processes.clear();
@@ -416,13 +405,7 @@ class AgentTest {
     node.answers.put("127.0.0.1:9445/", "HTTP/1.1 200 OK\r\n\r\n");
 
     // When
-    Files.writeString(
-        vip.resolve("cp-1.conf"),
-        """
-        # mainstay endpoint=main node=cp-1 generation=1
-        # mainstay takeover seconds=23.8
-        # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
-        """);
+    Files.writeString(vip.resolve("cp-1.conf"), kubeVip("192.0.2.100", "eth0").text());
     rounds(2);
 
     // Then
@@ -451,14 +434,39 @@ class AgentTest {
         .isEqualTo(Map.of("cp-2", 401));
   }
 
+  @Test
+  void ipv6AddressIsNamedOnceAndGetsNothingThatNeedsIpv4() throws IOException {
+    // Given
+    node.add("2001:db8::100/64", "eth0");
+    node.answers.put("127.0.0.1:9441/status", "HTTP/1.1 200 OK\r\n\r\n{}");
+    var both =
+        ConfigBuilder.keepalived(
+                vrrp("192.0.2.100", "eth0", 254), vrrp("2001:db8::100", "eth0", 254))
+            .redirecting();
+
+    // When
+    for (int generation = 1; generation <= 2; generation++) {
+      Files.writeString(vip.resolve("cp-1.conf"), both.of("cp-1", generation).text());
+      rounds(1);
+    }
+
+    // Then
+    assertThat(node.log)
+        .filteredOn(line -> line.contains("2001:db8::"))
+        .singleElement()
+        .asString()
+        .startsWith("2001:db8::100 is an IPv6 address, so it gets no");
+    assertThat(node.done)
+        .anyMatch(c -> c.contains("192.0.2.100 . 6443"))
+        .noneMatch(c -> c.contains("2001:db8::"));
+    assertThat(agent.round().report().held()).containsExactly(ip("2001:db8::100"));
+  }
+
   /** All times of the rules come from a clock that never jumps. */
   @Test
   void clockThatJumpsChangesNothing() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
-    node.add("192.0.2.100/32", "eth0");
+    hold();
     Files.writeString(run.resolve("json/keepalived.json"), "{}");
 
     // When

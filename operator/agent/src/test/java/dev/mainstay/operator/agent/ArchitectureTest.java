@@ -30,7 +30,8 @@ class ArchitectureTest {
           Action AddressSelection NodeSnapshot Keepalived VrrpState Link InterfaceAddress NatChain
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge StartupBridge KeepalivedShutdown KeepalivedWatchdog
-          KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder\
+          KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
+          Ipv4Only\
           """
               .split("\\s"));
 
@@ -61,8 +62,8 @@ class ArchitectureTest {
         .that(pure)
         .should()
         .onlyDependOnClassesThat(
-            pure.or(resideInAnyPackage("..protocol.(config|net|report)", "java.util..", "..rules"))
-                .or(resideInAnyPackage("org.jspecify..", "java.net"))
+            pure.or(resideInAnyPackage("..protocol.(config|net|report)", "java.util.."))
+                .or(resideInAnyPackage("org.jspecify.."))
                 .or(nameMatching("java\\.lang\\.(?!Process|Runtime$|System|Thread)\\w+")))
         .because("a test gives them a snapshot and reads the actions that they return")
         .check(AGENT);

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.action;
 
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.List;
 
 /** One change of the node. */
@@ -11,16 +13,16 @@ public sealed interface Action {
    * time is over, so nothing remains if the agent dies. An address that is announced by BGP is
    * added again without an end.
    */
-  record Lend(String cidr, int seconds) implements Action {}
+  record Lend(IpAddress address, int seconds) implements Action {}
 
   /** Adds an address without a lifetime. {@code options}: as the command ip understands them. */
-  record Add(String cidr, String nic, List<String> options) implements Action {}
+  record Add(IpPrefix prefix, String nic, List<String> options) implements Action {}
 
   /** Tells the neighbours that this node has the address. */
-  record Announce(String address, String nic) implements Action {}
+  record Announce(IpAddress address, String nic) implements Action {}
 
   /** Removes a lent address from lo. It may be gone already. */
-  record Return(String cidr) implements Action {}
+  record Return(IpAddress address) implements Action {}
 
   /** Moves a lent address from lo to its interface, where it stays as an ordinary address. */
   record Settle(Vip vip) implements Action {}

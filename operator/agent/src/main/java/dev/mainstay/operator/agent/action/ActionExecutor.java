@@ -5,10 +5,12 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.Time;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Carries out what the rules decide. */
 public final class ActionExecutor {
@@ -35,16 +37,12 @@ public final class ActionExecutor {
   private void carryOut(Action action) {
     switch (action) {
       case Action.Lend lend -> lend(lend);
-      case Action.Add add ->
-          ip(
-              Stream.concat(
-                      Stream.of("replace", add.cidr(), "dev", add.nic()), add.options().stream())
-                  .toArray(String[]::new));
+      case Action.Add add -> ip("replace", add.prefix().toString(), add.nic(), add.options());
       case Action.Announce announce -> announce(announce);
-      case Action.Return back -> node.run("ip", "addr", "del", back.cidr(), "dev", "lo");
-      case Action.Settle settle -> {
-        if (ip("add", settle.vip().cidr(), "dev", settle.vip().nic())) {
-          ip("del", settle.vip().cidr(), "dev", "lo");
+      case Action.Return back -> node.run("ip", "addr", "del", host(back.address()), "dev", "lo");
+      case Action.Settle(Vip vip) -> {
+        if (ip("add", host(vip.address()), vip.nic(), List.of())) {
+          ip("del", host(vip.address()), "lo", List.of());
         }
       }
       case Action.Remove remove -> remove(remove.selection(), remove.reason());
@@ -56,7 +54,11 @@ public final class ActionExecutor {
 
   private void lend(Action.Lend lend) {
     String seconds = Integer.toString(lend.seconds());
-    ip("replace", lend.cidr(), "dev", "lo", "valid_lft", seconds, "preferred_lft", seconds);
+    ip(
+        "replace",
+        host(lend.address()),
+        "lo",
+        List.of("valid_lft", seconds, "preferred_lft", seconds));
   }
 
   /** arping can wait only for whole seconds between two packets, so we call it several times. */
@@ -65,7 +67,8 @@ public final class ActionExecutor {
       if (i > 0) {
         time.sleep(PAUSE_MILLIS);
       }
-      node.run("arping", "-U", "-q", "-c", "1", "-I", announce.nic(), announce.address());
+      node.run(
+          "arping", "-U", "-q", "-c", "1", "-I", announce.nic(), announce.address().toString());
     }
   }
 
@@ -73,18 +76,20 @@ public final class ActionExecutor {
     for (InterfaceAddress held :
         InterfaceAddress.parse(node.run("ip", "-o", "addr", "show").text())) {
       if (selection.includes(held)) {
-        log.accept("removing %s from %s: %s".formatted(held.cidr(), held.nic(), reason));
-        ip("del", held.cidr(), "dev", held.nic());
+        log.accept("removing %s from %s: %s".formatted(held.text(), held.nic(), reason));
+        ip("del", held.text(), held.nic(), List.of());
       }
     }
   }
 
-  private boolean ip(String... what) {
-    String[] command = new String[what.length + 2];
-    command[0] = "ip";
-    command[1] = "addr";
-    System.arraycopy(what, 0, command, 2, what.length);
-    Node.Output output = node.run(command);
+  private static String host(IpAddress address) {
+    return address.hostPrefix().toString();
+  }
+
+  private boolean ip(String verb, String address, String nic, List<String> options) {
+    List<String> command = new ArrayList<>(List.of("ip", "addr", verb, address, "dev", nic));
+    command.addAll(options);
+    Node.Output output = node.run(command, "");
     if (!output.ok()) {
       log.accept(String.join(" ", command) + ": " + output.text().strip());
     }

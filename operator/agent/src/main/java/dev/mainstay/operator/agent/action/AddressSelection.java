@@ -1,7 +1,9 @@
 package dev.mainstay.operator.agent.action;
 
 import dev.mainstay.operator.agent.node.InterfaceAddress;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,38 +24,30 @@ public sealed interface AddressSelection {
 
     @Override
     public boolean includes(InterfaceAddress held) {
-      return held.label().endsWith(label) || vips.contains(new Vip(held.cidr(), held.nic()));
+      return held.label().endsWith(label) || vips.stream().anyMatch(held::is);
     }
   }
 
   /**
    * An address with every prefix length and on every interface, because people often type the
-   * prefix length of the subnet.
+   * prefix length of the subnet. It stays on lo, where a switchover lends it.
    *
    * @param kept the one that stays; null for none
    */
-  record Copies(String address, @Nullable Vip kept) implements AddressSelection {
+  record Copies(IpAddress address, @Nullable Vip kept) implements AddressSelection {
     @Override
     public boolean includes(InterfaceAddress held) {
-      return Vip.withoutLength(held.cidr()).equals(address)
+      return held.address().equals(address)
           && !held.nic().equals("lo")
-          && !new Vip(held.cidr(), held.nic()).equals(kept);
+          && (kept == null || !held.is(kept));
     }
   }
 
   /** An address with this prefix length, on every interface. */
-  record Exactly(String cidr) implements AddressSelection {
+  record Exactly(IpPrefix prefix) implements AddressSelection {
     @Override
     public boolean includes(InterfaceAddress held) {
-      return held.cidr().equals(cidr);
-    }
-  }
-
-  /** An address that nobody should have here. It stays on lo, where a switchover lends it. */
-  record Strays(String address) implements AddressSelection {
-    @Override
-    public boolean includes(InterfaceAddress held) {
-      return new Copies(address, null).includes(held);
+      return prefix.equals(held.prefix());
     }
   }
 }

@@ -7,9 +7,9 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.AddressSelection.Copies;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,7 +29,7 @@ public final class Adoption {
     adopted =
         snapshot.waiting() || snapshot.active().awaits() || !snapshot.active().isKeepalived()
             ? List.of()
-            : snapshot.active().instances().stream().filter(snapshot::lends).toList();
+            : snapshot.active().vips().stream().filter(snapshot::lends).toList();
   }
 
   /** Addresses for which this node still answers instead of its keepalived. */
@@ -37,19 +37,17 @@ public final class Adoption {
     return adopted.stream().filter(snapshot::lends).toList();
   }
 
-  /** Virtual IPs of a new configuration that keepalived does not run yet. */
-  public static List<Vip> unknown(KeepalivedText candidate, NodeSnapshot snapshot) {
+  /** IPv4 virtual IPs of a new configuration that keepalived does not run yet. */
+  public static List<Vip> unknown(AgentConfig candidate, NodeSnapshot snapshot) {
     if (candidate.awaits() || !candidate.isKeepalived()) {
       return List.of();
     }
-    List<Vip> known = snapshot.waiting() ? List.of() : snapshot.active().instances();
-    return candidate.instances().stream().filter(vip -> !known.contains(vip)).toList();
+    AgentConfig known = snapshot.waiting() ? AgentConfig.NONE : snapshot.active();
+    return candidate.ipv4().vips().stream().filter(vip -> !known.has(vip)).toList();
   }
 
-  private static List<Vip> found(KeepalivedText candidate, NodeSnapshot snapshot) {
-    return unknown(candidate, snapshot).stream()
-        .filter(vip -> vip.ipv4() && snapshot.has(vip))
-        .toList();
+  private static List<Vip> found(AgentConfig candidate, NodeSnapshot snapshot) {
+    return unknown(candidate, snapshot).stream().filter(snapshot::has).toList();
   }
 
   /**
@@ -59,7 +57,7 @@ public final class Adoption {
    * @param elsewhere whether the keepalived of another node has been told to manage the address
    */
   public static List<Action> dropCopies(
-      KeepalivedText candidate, NodeSnapshot snapshot, Predicate<Vip> elsewhere) {
+      AgentConfig candidate, NodeSnapshot snapshot, Predicate<Vip> elsewhere) {
     return found(candidate, snapshot).stream()
         .filter(elsewhere)
         .<Action>map(vip -> new Remove(new Copies(vip.address(), null), "another node holds it"))
@@ -70,17 +68,17 @@ public final class Adoption {
    * Called before a new configuration comes into force. keepalived removes the addresses when it
    * starts, and has them again half a second later.
    */
-  public List<Action> begin(KeepalivedText candidate, NodeSnapshot snapshot) {
+  public List<Action> begin(AgentConfig candidate, NodeSnapshot snapshot) {
     List<Vip> found = found(candidate, snapshot);
     List<Vip> all = new ArrayList<>(adopted);
     List<Action> actions = new ArrayList<>();
     for (Vip vip : found) {
-      actions.add(new Lend(vip.cidr(), SECONDS));
+      actions.add(new Lend(vip.address(), SECONDS));
       actions.add(new Announce(vip.address(), vip.nic()));
       actions.add(
           new Log(
               "this node has %s already: it stays while keepalived takes it over on %s"
-                  .formatted(vip.cidr(), vip.nic())));
+                  .formatted(vip.address().hostPrefix(), vip.nic())));
       if (!all.contains(vip)) {
         all.add(vip);
       }
@@ -95,14 +93,14 @@ public final class Adoption {
    */
   public List<Action> next(NodeSnapshot snapshot, Predicate<Vip> elsewhere) {
     // The configuration may have lost an address in the meantime.
-    adopted = adopted.stream().filter(snapshot.active().instances()::contains).toList();
+    adopted = adopted.stream().filter(snapshot.active()::has).toList();
     List<Action> actions = new ArrayList<>();
     for (Vip vip : adopted) {
       if (snapshot.state(vip).holds()) {
         actions.add(new Remove(new Copies(vip.address(), vip), "keepalived has taken it over"));
-        actions.add(new Return(vip.cidr()));
+        actions.add(new Return(vip.address()));
       } else if (!elsewhere.test(vip)) {
-        actions.add(new Lend(vip.cidr(), SECONDS));
+        actions.add(new Lend(vip.address(), SECONDS));
       }
     }
     adopted = adopted.stream().filter(vip -> !snapshot.state(vip).holds()).toList();

@@ -4,7 +4,8 @@ import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.Time;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,14 +45,9 @@ public final class HolderCheck {
    * A node that cannot hear the holder would take the virtual IP as a second one. So if another
    * node answers on the address, its VRRP has to arrive here, too. Returns the reason if it does
    * not.
-   */
-  public Optional<String> unheard(Vrrp vrrp) {
-    return unheard(vrrp, time.millis());
-  }
-
-  /**
-   * The same for one of several addresses. They share the time of waiting for a holder, which has
-   * {@code begun} with the first one. So a network on which nobody answers delays no other.
+   *
+   * <p>Several addresses share the time of waiting for a holder, which has {@code begun} with the
+   * first one. So a network on which nobody answers delays no other.
    */
   public Optional<String> unheard(Vrrp vrrp, long begun) {
     if (vrrp.peers().isEmpty() || !isConnected(vrrp)) {
@@ -121,9 +117,9 @@ public final class HolderCheck {
 
   public Neighbours neighbours(Vrrp vrrp) {
     // The virtual IP comes first. So if a peer has answered, its owner had enough time as well.
-    List<String> asked = new ArrayList<>(List.of(vrrp.address()));
+    List<IpAddress> asked = new ArrayList<>(List.of(vrrp.address()));
     asked.addAll(vrrp.peers());
-    Map<String, List<String>> answers = node.neighbours(vrrp.nic(), vrrp.source(), asked);
+    Map<IpAddress, List<String>> answers = node.neighbours(vrrp.nic(), vrrp.source(), asked);
     Set<String> peers = new HashSet<>();
     vrrp.peers().forEach(peer -> peers.addAll(answers.getOrDefault(peer, List.of())));
     return new Neighbours(answers.getOrDefault(vrrp.address(), List.of()), peers);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.node.HttpResponses;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Announce;
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,12 +31,12 @@ public final class Reannouncement {
       return List.of();
     }
     List<Action> actions = new ArrayList<>();
-    for (Vip vip : snapshot.active().instances()) {
-      if (vip.ipv4() && !vip.routed() && snapshot.state(vip).holds()) {
+    for (Vip vip : snapshot.active().ipv4().vips()) {
+      if (!vip.routed() && snapshot.state(vip).holds()) {
         actions.add(
             new Log(
                 "%d API servers answer, %d did: announcing %s on %s again"
-                    .formatted(before, known, vip.cidr(), vip.nic())));
+                    .formatted(before, known, vip.address().hostPrefix(), vip.nic())));
         actions.add(new Announce(vip.address(), vip.nic()));
       }
     }

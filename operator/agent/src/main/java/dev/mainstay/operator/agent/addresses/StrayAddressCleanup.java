@@ -2,9 +2,9 @@ package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
-import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.action.AddressSelection.Copies;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.List;
 
 /**
@@ -23,7 +23,7 @@ public final class StrayAddressCleanup {
     List<Vip> strays =
         // No other node could serve the address of a single one.
         fault.isEmpty() && snapshot.active().hasPeers()
-            ? snapshot.active().instances().stream().filter(vip -> isStray(snapshot, vip)).toList()
+            ? snapshot.active().vips().stream().filter(vip -> isStray(snapshot, vip)).toList()
             : List.of();
     if (strays.isEmpty()) {
       since = NEVER;
@@ -38,9 +38,7 @@ public final class StrayAddressCleanup {
     since = NEVER;
     return strays.stream()
         .<Action>map(
-            vip ->
-                new Remove(
-                    new AddressSelection.Strays(vip.address()), "keepalived does not hold it"))
+            vip -> new Remove(new Copies(vip.address(), null), "keepalived does not hold it"))
         .toList();
   }
 

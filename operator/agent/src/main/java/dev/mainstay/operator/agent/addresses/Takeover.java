@@ -7,7 +7,7 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,16 +37,16 @@ public final class Takeover {
         snapshot.active().isKeepalived() ? snapshot.active().graceMillis() / 1000 + 2 : LEASED;
     // A node in state FAULT must not get the address, and a holder has it.
     lent =
-        snapshot.active().takes().stream()
-            .filter(vip -> vip.ipv4() && snapshot.state(vip).waits())
+        snapshot.active().ipv4().takes().stream()
+            .filter(vip -> snapshot.state(vip).waits())
             .toList();
     List<Action> actions = new ArrayList<>();
     for (Vip vip : lent) {
       actions.add(
           new Log(
               "answering for %s for %d s, until keepalived takes it over on %s"
-                  .formatted(vip.cidr(), seconds, vip.nic())));
-      actions.add(new Lend(vip.cidr(), seconds));
+                  .formatted(vip.address().hostPrefix(), seconds, vip.nic())));
+      actions.add(new Lend(vip.address(), seconds));
       actions.add(new Announce(vip.address(), vip.nic()));
     }
     return actions;
@@ -64,10 +64,10 @@ public final class Takeover {
     for (Vip vip : lent) {
       VrrpState state = snapshot.state(vip);
       if (state.holds()) {
-        actions.add(new Return(vip.cidr()));
-        actions.add(new Log("keepalived has taken " + vip.cidr() + " over"));
+        actions.add(new Return(vip.address()));
+        actions.add(new Log("keepalived has taken " + vip.address().hostPrefix() + " over"));
       } else if (state.waits() && renewals <= RENEWALS && fault.isEmpty()) {
-        actions.add(new Lend(vip.cidr(), seconds));
+        actions.add(new Lend(vip.address(), seconds));
       }
     }
     lent = lent.stream().filter(vip -> !snapshot.state(vip).holds()).toList();

@@ -5,9 +5,9 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
-import dev.mainstay.operator.agent.rules.Vrrp;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.List;
@@ -19,10 +19,6 @@ import java.util.regex.Pattern;
  */
 public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
   private static final Pattern HEARD = Pattern.compile("packets [1-9]");
-
-  public VrrpCounters {
-    instances = instances.stream().filter(v -> v.ipv4() && !v.peers().isEmpty()).toList();
-  }
 
   public String name() {
     return "mainstay_" + slot.number() + "_vrrp";
@@ -53,10 +49,10 @@ public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
 
   /** The second byte of an advertisement is the router id; the first one ends with its type, 1. */
   private static void count(ConfigWriter file, Vrrp vrrp) {
-    for (String peer : vrrp.peers()) {
+    for (IpAddress peer : vrrp.peers()) {
       file.line(
           word("ip protocol 112 ip saddr"),
-          address(IpAddress.of(peer)),
+          address(peer),
           word("@th,4,4 1 @th,8,8"),
           whole(vrrp.routerId()),
           word("counter name heard"));

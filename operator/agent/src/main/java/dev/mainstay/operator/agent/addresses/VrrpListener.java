@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.util.List;
 
 /** Listens for VRRP advertisements of the other nodes until it is closed. */

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ public final class BackendWatch {
   private final Map<Backend, Watched> watched = new HashMap<>();
   private volatile BackendStates states = BackendStates.NONE;
   private Set<String> configurations = Set.of();
-  private volatile Set<String> addresses = Set.of();
+  private volatile Set<IpAddress> addresses = Set.of();
 
   /** Servers that were probed because this node got an address, and have no result yet. */
   private final Set<Backend> suspects = ConcurrentHashMap.newKeySet();
@@ -70,7 +71,7 @@ public final class BackendWatch {
 
   /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
   public boolean step() {
-    Set<String> now = held.get();
+    Set<IpAddress> now = held.get();
     List<Backend> all = now.isEmpty() ? List.of() : states.all();
     watched.keySet().retainAll(all);
     boolean gained = !addresses.containsAll(now);

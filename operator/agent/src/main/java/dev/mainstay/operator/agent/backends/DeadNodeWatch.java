@@ -2,7 +2,6 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 
 /**
@@ -42,8 +41,7 @@ final class DeadNodeWatch {
    * the load balancers' port.
    */
   boolean answers() throws IOException {
-    var answerPort =
-        new InetSocketAddress(backend.address().getAddress(), machine.slot().answerPort());
+    var answerPort = backend.host().socket(machine.slot().answerPort());
     boolean answers = network.handshake(answerPort, STEP_MILLIS) != Handshakes.Result.SILENT;
     ended &= !answers;
     return answers;
@@ -57,7 +55,7 @@ final class DeadNodeWatch {
    */
   void investigate(Runnable markedDown) throws IOException {
     try (Handshakes handshakes = network.handshakes()) {
-      handshakes.start(backend.address());
+      handshakes.start(backend.host().socket(backend.port()));
       if (isAnswered(handshakes)) {
         ended = false;
       } else if (!ended && isAnotherUp()) {
@@ -72,7 +70,7 @@ final class DeadNodeWatch {
     loadBalancers.markDown(backend);
     markedDown.run();
     for (int i = 1; i < HANDSHAKES; i++) {
-      handshakes.start(backend.address());
+      handshakes.start(backend.host().socket(backend.port()));
       if (isAnswered(handshakes)) {
         if (wasUp) {
           loadBalancers.markUp(backend);

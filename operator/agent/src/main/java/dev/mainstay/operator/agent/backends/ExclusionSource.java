@@ -64,7 +64,7 @@ public final class ExclusionSource {
     List<ExcludedNodes> answers =
         backends.get().stream()
             .filter(backend -> !backend.name().equals(self))
-            .map(backend -> backend.address().getAddress().getHostAddress())
+            .map(Backend::host)
             .distinct()
             .map(host -> machine.node().ask(host, port, ExcludedNodes.PATH, TIMEOUT))
             .flatMap(answer -> ExcludedNodes.parse(HttpResponses.body(answer)).stream())

@@ -91,6 +91,7 @@ final class FailingServerWatch {
   }
 
   private boolean isRefused() throws IOException {
-    return network.handshake(backend.address(), HANDSHAKE_MILLIS) == Handshakes.Result.REFUSED;
+    return network.handshake(backend.host().socket(backend.port()), HANDSHAKE_MILLIS)
+        == Handshakes.Result.REFUSED;
   }
 }

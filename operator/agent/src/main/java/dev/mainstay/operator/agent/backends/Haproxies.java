@@ -1,11 +1,10 @@
 package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Node;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +14,6 @@ import java.util.Optional;
 
 /** Talks to the two HAProxy processes on their health ports. Safe for concurrent use. */
 public final class Haproxies implements LoadBalancers {
-  private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final int LONGEST_ANSWER = 16 << 10;
   private static final List<String> PROXIES = List.of("apiservers", "last-resort");
@@ -89,7 +87,7 @@ public final class Haproxies implements LoadBalancers {
     for (int port : ports) {
       Optional<String> servers = machine.node().page(port, "/servers", TIMEOUT);
       if (servers.isEmpty()) {
-        taken &= !machine.node().listens(LOOPBACK.getHostAddress(), port);
+        taken &= !machine.node().listens(Node.LOOPBACK, port);
       } else if (Backend.parse(servers.get()).contains(backend)) {
         for (String proxy : PROXIES) {
           taken &= command(port, "ready", proxy, backend);
@@ -129,7 +127,7 @@ public final class Haproxies implements LoadBalancers {
     for (int source = FIRST_SOURCE_PORT; ; source++) {
       try (var socket = new Socket(Proxy.NO_PROXY)) {
         socket.setSoLinger(true, 0); // TIME_WAIT would use the few ports up
-        socket.bind(new InetSocketAddress(LOOPBACK, source));
+        socket.bind(Node.LOOPBACK.socket(source));
         return exchange(socket, port, request, TIMEOUT);
       } catch (BindException e) {
         if (source == LAST_SOURCE_PORT) {
@@ -142,7 +140,7 @@ public final class Haproxies implements LoadBalancers {
   private static String exchange(Socket socket, int port, String request, Duration timeout)
       throws IOException {
     socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-    socket.connect(new InetSocketAddress(LOOPBACK, port), Math.toIntExact(TIMEOUT.toMillis()));
+    socket.connect(Node.LOOPBACK.socket(port), Math.toIntExact(TIMEOUT.toMillis()));
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     return new String(
         socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.config;
 
 import dev.mainstay.operator.agent.node.RunFolder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -45,10 +45,8 @@ public record ConfigFolder(Path folder, String node) {
    */
   public boolean servedElsewhere(Vip vip) {
     return others().stream()
-        .map(KeepalivedText::parse)
-        .filter(text -> !text.awaits())
-        .flatMap(text -> text.instances().stream())
-        .anyMatch(other -> other.cidr().equals(vip.cidr()));
+        .map(NodeConfig::read)
+        .anyMatch(other -> other.awaitedPort().isEmpty() && other.has(vip.address()));
   }
 
   private List<String> others() {

@@ -4,14 +4,15 @@ import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.Adoption;
 import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.Takeover;
+import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.Ipv4Only;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.RunFolder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ public final class ConfigLoader {
     this.adoption = adoption;
     this.takeover = takeover;
     this.seen = files.activeText();
+    Ipv4Only.notices(AgentConfig.NONE, files.active()).forEach(machine.log());
   }
 
   /** Why the newest text is not in force; empty text if it is. */
@@ -109,7 +111,7 @@ public final class ConfigLoader {
     try {
       Path proposed = files.propose(text);
       seen = text;
-      KeepalivedText candidate = KeepalivedText.parse(text);
+      AgentConfig candidate = AgentConfig.parse(text);
       executor.carryOut(Adoption.dropCopies(candidate, snapshot.get(), source::servedElsewhere));
       Optional<String> refusal = refusal(candidate, proposed);
       if (refusal.isPresent()) {
@@ -117,7 +119,9 @@ public final class ConfigLoader {
         return false;
       }
       executor.carryOut(adoption.begin(candidate, snapshot.get()));
+      AgentConfig before = files.active();
       files.accept();
+      Ipv4Only.notices(before, candidate).forEach(machine.log());
       takeover.end();
       machine
           .log()
@@ -136,7 +140,7 @@ public final class ConfigLoader {
     return ConfigRefusals.plain(String.valueOf(reason));
   }
 
-  private Optional<String> refusal(KeepalivedText candidate, Path proposed) {
+  private Optional<String> refusal(AgentConfig candidate, Path proposed) {
     Optional<String> foreign =
         ConfigRefusals.foreign(candidate, source.node(), machine.node().links());
     if (foreign.isPresent()) {
@@ -150,8 +154,9 @@ public final class ConfigLoader {
     long begun = machine.time().millis();
     return test.ok()
         ? Adoption.unknown(candidate, snapshot.get()).stream()
-            .filter(Vip::ipv4)
-            .flatMap(vip -> candidate.vrrpOf(vip).flatMap(v -> start(vip, v, begun)).stream())
+            .flatMap(
+                vip ->
+                    candidate.all().vrrp(vip.address()).flatMap(v -> start(vip, v, begun)).stream())
             .findFirst()
         : Optional.of(ConfigRefusals.complaint(test.text()));
   }

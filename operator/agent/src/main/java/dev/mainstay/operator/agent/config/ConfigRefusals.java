@@ -1,8 +1,9 @@
 package dev.mainstay.operator.agent.config;
 
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,12 +22,12 @@ public final class ConfigRefusals {
    * IP. One of its addresses is proof enough: the network of another one may be down, and {@code
    * SourceLoss} keeps keepalived from using that one.
    */
-  public static Optional<String> foreign(KeepalivedText candidate, String node, List<Link> links) {
+  public static Optional<String> foreign(AgentConfig candidate, String node, List<Link> links) {
     if (!candidate.node().equals(node)) {
       return Optional.of("first line does not name node " + node);
     }
-    List<String> sources =
-        candidate.vrrp().stream().map(Vrrp::source).filter(source -> !source.isEmpty()).toList();
+    List<IpAddress> sources =
+        candidate.all().vrrp().stream().filter(AgentConfig::hasSource).map(Vrrp::source).toList();
     return links.stream().anyMatch(link -> sources.stream().anyMatch(link::has))
         ? Optional.empty()
         : sources.stream().findFirst().map(source -> source + " is no address of this node");

@@ -7,7 +7,7 @@ import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.AddressSelection;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 
 /**
@@ -25,26 +25,26 @@ public record AddressBridge(int slot) {
     return "lo:keep" + slot;
   }
 
-  public Action begin(String address) {
-    return new Add(address + "/32", "lo", List.of("label", label()));
+  public Action begin(IpAddress address) {
+    return new Add(address.hostPrefix(), "lo", List.of("label", label()));
   }
 
   /** Only after keepalived has ended, because it takes an address of any length for its own. */
-  public Action answerArp(String address, String nic) {
+  public Action answerArp(IpAddress address, String nic) {
     return new Add(Link.bridgeCopy(address), nic, List.of("noprefixroute"));
   }
 
-  public List<Action> end(String address, String reason) {
+  public List<Action> end(IpAddress address, String reason) {
     return List.of(
         new Remove(new AddressSelection.Exactly(Link.bridgeCopy(address)), reason),
-        new Return(address + "/32"));
+        new Return(address));
   }
 
   /** The addresses that an earlier process of the agent has kept. */
-  public List<String> among(List<InterfaceAddress> held) {
+  public List<IpAddress> among(List<InterfaceAddress> held) {
     return held.stream()
         .filter(one -> one.label().equals(label()))
-        .map(one -> Vip.withoutLength(one.cidr()))
+        .map(InterfaceAddress::address)
         .toList();
   }
 }

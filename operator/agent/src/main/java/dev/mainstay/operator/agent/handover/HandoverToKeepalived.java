@@ -4,10 +4,11 @@ import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
 import dev.mainstay.operator.agent.addresses.VrrpListener;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,20 +24,20 @@ public final class HandoverToKeepalived {
   private final RunFolder files;
   private final HolderCheck holders;
   private final ActionExecutor executor;
-  private KeepalivedText awaited = KeepalivedText.NONE;
+  private AgentConfig awaited = AgentConfig.NONE;
   private @Nullable VrrpListener ear;
   private long listened;
 
-  public HandoverToKeepalived(Machine machine, HolderCheck holders, ActionExecutor executor) {
+  public HandoverToKeepalived(Machine machine) {
     this.machine = machine;
     this.files = machine.files();
-    this.holders = holders;
-    this.executor = executor;
+    this.holders = new HolderCheck(machine, () -> {});
+    this.executor = new ActionExecutor(machine);
   }
 
   /** Takes one look. Returns false if keepalived waits for nothing. */
   public boolean observe() {
-    KeepalivedText active = files.active();
+    AgentConfig active = files.active();
     if (!active.awaits() || !files.waiting() || files.isFree()) {
       end();
       return false;
@@ -44,7 +45,7 @@ public final class HandoverToKeepalived {
     if (!active.equals(awaited)) {
       end();
       awaited = active;
-      ear = new VrrpListener(machine, active.vrrp());
+      ear = new VrrpListener(machine, active.ipv4().vrrp());
     }
     // Listening starts a process. So while the other program is there, once a second is enough.
     boolean managed = managed(active);
@@ -64,11 +65,11 @@ public final class HandoverToKeepalived {
   }
 
   /** Whether this node has an address, or the other program runs on any node. */
-  private boolean managed(KeepalivedText active) {
-    int port = active.awaitedPort().orElse(0);
-    return active.vrrp().stream().anyMatch(holders::has)
+  private boolean managed(AgentConfig active) {
+    int port = active.all().awaitedPort().orElse(0);
+    return active.all().vrrp().stream().anyMatch(holders::has)
         || (port > 0
-            && active.vrrp().stream()
+            && active.all().vrrp().stream()
                 .flatMap(HandoverToKeepalived::nodes)
                 .distinct()
                 .anyMatch(host -> machine.node().listens(host, port)));
@@ -78,9 +79,9 @@ public final class HandoverToKeepalived {
    * Asked twice, because a packet may get lost. A network on which nobody answers counts only if no
    * other one works, or its fault would keep the other addresses from starting.
    */
-  private boolean answersArp(KeepalivedText active) {
+  private boolean answersArp(AgentConfig active) {
     boolean free = false;
-    for (Vrrp vrrp : active.vrrp()) {
+    for (Vrrp vrrp : active.ipv4().vrrp()) {
       Neighbours answers = holders.neighbours(vrrp);
       if (!answers.owners().isEmpty()) {
         return true;
@@ -90,7 +91,7 @@ public final class HandoverToKeepalived {
     return !free;
   }
 
-  private static Stream<String> nodes(Vrrp vrrp) {
+  private static Stream<IpAddress> nodes(Vrrp vrrp) {
     return Stream.concat(Stream.of(vrrp.source()), vrrp.peers().stream());
   }
 
@@ -109,6 +110,6 @@ public final class HandoverToKeepalived {
       ear.close();
       ear = null;
     }
-    awaited = KeepalivedText.NONE;
+    awaited = AgentConfig.NONE;
   }
 }

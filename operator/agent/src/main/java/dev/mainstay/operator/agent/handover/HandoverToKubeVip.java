@@ -2,11 +2,11 @@ package dev.mainstay.operator.agent.handover;
 
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.ActionExecutor;
-import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,18 +20,16 @@ public final class HandoverToKubeVip {
   private static final int REPEAT_MILLIS = 1000;
 
   private final Machine machine;
-  private final HolderCheck holders;
   private final ActionExecutor executor;
   private final AddressBridge bridge;
-  private final Set<String> kept;
-  private final Set<Vrrp> given = new HashSet<>();
+  private final Set<IpAddress> kept;
+  private final Set<Keep> given = new HashSet<>();
   private long repeated = -REPEAT_MILLIS;
   private boolean hadEnded;
 
-  public HandoverToKubeVip(Machine machine, HolderCheck holders, ActionExecutor executor) {
+  public HandoverToKubeVip(Machine machine) {
     this.machine = machine;
-    this.holders = holders;
-    this.executor = executor;
+    this.executor = new ActionExecutor(machine);
     this.bridge = new AddressBridge(machine.slot().number());
     String addresses = machine.node().run("ip", "-o", "addr", "show", "dev", "lo").text();
     this.kept = new HashSet<>(bridge.among(InterfaceAddress.parse(addresses)));
@@ -39,9 +37,9 @@ public final class HandoverToKubeVip {
 
   /** Takes one look. Returns whether this node answers for an address. */
   public boolean observe() {
-    KeepalivedText active = machine.files().active();
-    for (String address : List.copyOf(kept)) {
-      if (active.keeps().stream().noneMatch(vip -> vip.address().equals(address))) {
+    NodeConfig active = machine.files().active().all();
+    for (IpAddress address : List.copyOf(kept)) {
+      if (!active.keeps(address)) {
         give(address, "the operator says that kube-vip has it");
       }
     }
@@ -52,12 +50,12 @@ public final class HandoverToKubeVip {
     boolean ended = !machine.files().keepalived(machine.node()).parent().runs();
     boolean repeat = ended != hadEnded || machine.time().millis() - repeated >= REPEAT_MILLIS;
     hadEnded = ended;
-    for (Vrrp vip : active.keeps()) {
+    for (Keep vip : active.keeps()) {
       if (given.contains(vip)) {
         continue;
       }
       boolean here = isHere(vip);
-      boolean elsewhere = !(here && !ended) && holders.neighbours(vip).taken(vip);
+      boolean elsewhere = !(here && !ended) && answersArp(vip);
       if (ended && (here || elsewhere)) {
         given.add(vip);
         give(vip.address(), "kube-vip has it");
@@ -71,13 +69,18 @@ public final class HandoverToKubeVip {
     return !kept.isEmpty();
   }
 
+  private boolean answersArp(Keep vip) {
+    var answers = machine.node().neighbours(vip.nic(), vip.source(), List.of(vip.address()));
+    return !answers.getOrDefault(vip.address(), List.of()).isEmpty();
+  }
+
   /** On lo it is only lent. */
-  private boolean isHere(Vrrp vip) {
+  private boolean isHere(Keep vip) {
     return machine.node().links().stream()
         .anyMatch(link -> !link.loopback() && link.has(vip.address()));
   }
 
-  private void keep(Vrrp vip, boolean ended) {
+  private void keep(Keep vip, boolean ended) {
     if (kept.add(vip.address())) {
       machine.log().accept("answering for %s until a kube-vip has it".formatted(vip.address()));
     }
@@ -87,7 +90,7 @@ public final class HandoverToKubeVip {
     }
   }
 
-  private void give(String address, String reason) {
+  private void give(IpAddress address, String reason) {
     if (kept.remove(address)) {
       executor.carryOut(bridge.end(address, reason));
       executor.carryOut(

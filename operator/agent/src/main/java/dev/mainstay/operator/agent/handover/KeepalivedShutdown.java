@@ -40,8 +40,7 @@ public final class KeepalivedShutdown {
     Stream.of(snapshot.keepalived().vrrp(), keepalived)
         .filter(task -> task.pid() > 0)
         .forEach(task -> actions.add(new Signal(task.pid(), "KILL")));
-    actions.add(
-        new Remove(new Leftovers(snapshot.active().instances(), label), "keepalived is killed"));
+    actions.add(new Remove(new Leftovers(snapshot.active().vips(), label), "keepalived is killed"));
     return actions;
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.kernel;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +10,7 @@ public interface Arp {
   /**
    * The machine with the hardware address {@code from} tells {@code to} that it has the address.
    */
-  record Reply(String address, String from, String to) {}
+  record Reply(IpAddress address, String from, String to) {}
 
   /**
    * Asks who has an IPv4 address. The request has no sender address (RFC 5227, section 2.1.1), so
@@ -17,7 +18,7 @@ public interface Arp {
    *
    * @param mac hardware address of the interface
    */
-  void probe(String nic, String mac, String address) throws IOException;
+  void probe(String nic, String mac, IpAddress address) throws IOException;
 
   /** The replies that have arrived since the last call. */
   List<Reply> replies();

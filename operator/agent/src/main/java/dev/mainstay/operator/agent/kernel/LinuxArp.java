@@ -1,8 +1,7 @@
 package dev.mainstay.operator.agent.kernel;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -43,14 +42,14 @@ public final class LinuxArp implements Arp {
   private @Nullable NativeSocket socket;
 
   @Override
-  public void probe(String nic, String mac, String address) throws IOException {
+  public void probe(String nic, String mac, IpAddress address) throws IOException {
     if (socket == null) {
       socket = new NativeSocket(AF_PACKET, networkOrder(ETH_P_ARP));
     }
     byte[] own = MAC.parseHex(mac);
     ByteBuffer frame = ByteBuffer.allocate(END).put(EVERYBODY).put(own).putShort(ETH_P_ARP);
     frame.put(FORMAT).putShort(REQUEST).put(own);
-    frame.put(TARGET_IP, Inet4Address.ofLiteral(address).getAddress());
+    frame.put(TARGET_IP, address.bytes());
     socket.send(frame.array(), sockaddr(nic));
   }
 
@@ -86,11 +85,11 @@ public final class LinuxArp implements Arp {
     return replies;
   }
 
-  private static Reply reply(ByteBuffer received) throws IOException {
+  private static Reply reply(ByteBuffer received) {
     byte[] frame = new byte[END];
     received.get(frame);
     return new Reply(
-        InetAddress.getByAddress(Arrays.copyOfRange(frame, SENDER_IP, TARGET_MAC)).getHostAddress(),
+        IpAddress.of(Arrays.copyOfRange(frame, SENDER_IP, TARGET_MAC)),
         MAC.formatHex(frame, SENDER_MAC, SENDER_IP),
         MAC.formatHex(frame, TARGET_MAC, TARGET_IP));
   }

@@ -4,9 +4,9 @@ import static dev.mainstay.operator.agent.kernel.NativeSocket.AF_INET;
 import static dev.mainstay.operator.agent.kernel.NativeSocket.AF_INET6;
 import static dev.mainstay.operator.agent.kernel.NativeSocket.IPPROTO_TCP;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -24,7 +24,7 @@ public final class LinuxTcp implements Tcp {
   }
 
   @Override
-  public Sender sender(InetAddress source) throws IOException {
+  public Sender sender(IpAddress source) throws IOException {
     var socket = new NativeSocket(family(source), IPPROTO_TCP);
     try {
       socket.bind(sockaddr(source));
@@ -36,11 +36,12 @@ public final class LinuxTcp implements Tcp {
   }
 
   /** The kernel adds the IP header. */
-  private record RawSender(NativeSocket socket, InetAddress source) implements Sender {
+  private record RawSender(NativeSocket socket, IpAddress source) implements Sender {
     @Override
     public void send(TcpSegment segment, int sourcePort, InetSocketAddress to) throws IOException {
       socket.send(
-          segment.bytes(new InetSocketAddress(source, sourcePort), to), sockaddr(to.getAddress()));
+          segment.bytes(source.socket(sourcePort), to),
+          sockaddr(IpAddress.of(to.getAddress().getAddress())));
     }
 
     @Override
@@ -49,17 +50,17 @@ public final class LinuxTcp implements Tcp {
     }
   }
 
-  private static int family(InetAddress address) {
-    return address instanceof Inet4Address ? AF_INET : AF_INET6;
+  private static int family(IpAddress address) {
+    return address.family() == Family.IPV4 ? AF_INET : AF_INET6;
   }
 
   /** A struct sockaddr_in or sockaddr_in6. A raw socket has no port. */
-  private static byte[] sockaddr(InetAddress address) {
-    boolean ipv4 = address instanceof Inet4Address;
+  private static byte[] sockaddr(IpAddress address) {
+    boolean ipv4 = address.family() == Family.IPV4;
     return ByteBuffer.allocate(ipv4 ? 16 : 28)
         .order(ByteOrder.nativeOrder())
         .putShort((short) family(address))
-        .put(ipv4 ? 4 : 8, address.getAddress())
+        .put(ipv4 ? 4 : 8, address.bytes())
         .array();
   }
 }

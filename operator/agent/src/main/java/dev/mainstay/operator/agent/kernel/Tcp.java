@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.kernel;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -17,7 +17,7 @@ public interface Tcp {
   void established(IntPredicate ports, Predicate<Connection> more) throws IOException;
 
   /** Opens a raw socket. Throws if the node does not have the address. Needs NET_RAW. */
-  Sender sender(InetAddress source) throws IOException;
+  Sender sender(IpAddress source) throws IOException;
 
   /** Sends segments that belong to no socket of this node. For the thread that opened it. */
   interface Sender extends AutoCloseable {

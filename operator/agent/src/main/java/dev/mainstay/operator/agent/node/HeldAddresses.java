@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,13 +14,13 @@ import java.util.stream.Collectors;
 public final class HeldAddresses {
   private final Machine machine;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-  private volatile Set<String> held = Set.of();
+  private volatile Set<IpAddress> held = Set.of();
 
   public HeldAddresses(Machine machine) {
     this.machine = machine;
   }
 
-  public Set<String> get() {
+  public Set<IpAddress> get() {
     return held;
   }
 
@@ -35,15 +36,15 @@ public final class HeldAddresses {
     }
     // The caller's look may be older than the last one of another thread.
     List<Link> now = machine.node().links();
-    Set<String> found = among(now);
+    Set<IpAddress> found = among(now);
     if (!now.isEmpty() && !found.equals(held)) {
       held = found;
       listeners.forEach(Runnable::run);
     }
   }
 
-  private Set<String> among(List<Link> links) {
-    return machine.files().active().instances().stream()
+  private Set<IpAddress> among(List<Link> links) {
+    return machine.files().active().vips().stream()
         .map(Vip::address)
         .filter(address -> links.stream().anyMatch(link -> link.has(address)))
         .collect(Collectors.toUnmodifiableSet());

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,31 +10,30 @@ import org.jspecify.annotations.Nullable;
  * A network interface of the node.
  *
  * @param mac hardware address; null if it has none
- * @param addresses in CIDR notation
  */
 public record Link(
-    String name, boolean up, boolean loopback, @Nullable String mac, List<String> addresses) {
+    String name, boolean up, boolean loopback, @Nullable String mac, List<IpPrefix> addresses) {
   public Link {
     addresses = List.copyOf(addresses);
   }
 
   /** Whether the interface has the address, with whatever prefix length. */
-  public boolean has(String address) {
-    return addresses.stream().anyMatch(cidr -> Vip.withoutLength(cidr).equals(address));
+  public boolean has(IpAddress address) {
+    return addresses.stream().anyMatch(own -> own.address().equals(address));
   }
 
   /** The form in which an interface has a virtual IP that passes from keepalived to kube-vip. */
-  public static String bridgeCopy(String address) {
-    return address + "/31";
+  public static IpPrefix bridgeCopy(IpAddress address) {
+    return new IpPrefix(address, address.family().bits() - 1);
   }
 
   /** Leaves those copies out, because nobody may take them for a sign that kube-vip has started. */
   public static List<Link> withoutCopies(List<Link> links) {
-    List<String> copies =
+    List<IpPrefix> copies =
         links.stream()
             .filter(Link::loopback)
             .flatMap(lo -> lo.addresses().stream())
-            .map(cidr -> bridgeCopy(Vip.withoutLength(cidr)))
+            .map(lent -> bridgeCopy(lent.address()))
             .toList();
     return links.stream().map(link -> link.loopback() ? link : without(copies, link)).toList();
   }
@@ -42,8 +42,8 @@ public record Link(
    * Removes each copy once. If the interface has an address twice, the JDK gives both the prefix
    * length of the first, and the second one is kube-vip's.
    */
-  private static Link without(List<String> copies, Link link) {
-    List<String> addresses = new ArrayList<>(link.addresses());
+  private static Link without(List<IpPrefix> copies, Link link) {
+    List<IpPrefix> addresses = new ArrayList<>(link.addresses());
     copies.forEach(addresses::remove);
     return new Link(link.name(), link.up(), false, link.mac(), addresses);
   }

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.protocol.net.AddressText;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -10,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the network interfaces from the kernel, without starting a process. */
@@ -22,7 +25,7 @@ final class Links {
   static List<Link> read() {
     List<Link> links = new ArrayList<>();
     for (NetworkInterface nic : interfaces()) {
-      List<String> addresses = addresses(nic);
+      List<IpPrefix> addresses = addresses(nic);
       if (!addresses.isEmpty()) {
         try {
           links.add(new Link(nic.getName(), nic.isUp(), nic.isLoopback(), mac(nic), addresses));
@@ -45,15 +48,22 @@ final class Links {
   }
 
   /** The JDK lists the addresses in the reverse order of the kernel. */
-  private static List<String> addresses(NetworkInterface nic) {
-    List<String> texts = new ArrayList<>();
-    for (var address : nic.getInterfaceAddresses().reversed()) {
-      InetAddress ip = address.getAddress();
-      if (!(ip instanceof Inet6Address && ip.isLinkLocalAddress())) {
-        texts.add(AddressText.of(ip) + "/" + address.getNetworkPrefixLength());
-      }
+  private static List<IpPrefix> addresses(NetworkInterface nic) {
+    return nic.getInterfaceAddresses().reversed().stream()
+        .flatMap(one -> prefix(one.getAddress(), one.getNetworkPrefixLength()).stream())
+        .toList();
+  }
+
+  /** Empty for IPv6 addresses that no node or virtual IP can have: link-local and mapped ones. */
+  static Optional<IpPrefix> prefix(InetAddress ip, int length) {
+    if (ip instanceof Inet6Address && ip.isLinkLocalAddress()) {
+      return Optional.empty(); // first, because the interface of each pod has one
     }
-    return texts;
+    IpAddress address = IpAddress.of(ip.getAddress());
+    boolean mapped = ip instanceof Inet6Address && address.family() == Family.IPV4;
+    return mapped || length < 0 || length > address.family().bits()
+        ? Optional.empty()
+        : Optional.of(new IpPrefix(address, length));
   }
 
   private static @Nullable String mac(NetworkInterface nic) throws SocketException {

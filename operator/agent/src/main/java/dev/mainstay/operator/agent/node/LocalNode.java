@@ -3,9 +3,8 @@ package dev.mainstay.operator.agent.node;
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,19 +134,19 @@ public final class LocalNode implements Node {
   }
 
   @Override
-  public Map<String, List<String>> neighbours(String nic, String source, List<String> addresses) {
-    Map<String, Process> questions = new LinkedHashMap<>();
-    Map<String, List<String>> answers = new HashMap<>();
+  public Map<IpAddress, List<String>> neighbours(
+      String nic, IpAddress source, List<IpAddress> addresses) {
+    Map<IpAddress, Process> questions = new LinkedHashMap<>();
+    Map<IpAddress, List<String>> answers = new HashMap<>();
     try {
-      for (String address : addresses) {
-        questions.put(
-            address,
-            new ProcessBuilder("arping", "-b", "-c", "1", "-I", nic, "-s", source, address)
-                .redirectErrorStream(true)
-                .start());
+      for (IpAddress address : addresses) {
+        String[] command = {
+          "arping", "-b", "-c", "1", "-I", nic, "-s", source.toString(), address.toString()
+        };
+        questions.put(address, new ProcessBuilder(command).redirectErrorStream(true).start());
       }
       Thread.sleep(ARP_MILLIS);
-      for (Map.Entry<String, Process> question : questions.entrySet()) {
+      for (Map.Entry<IpAddress, Process> question : questions.entrySet()) {
         // It would wait for a whole second. Now it prints what it has. Process.destroy() would
         // close its output.
         question.getValue().toHandle().destroy();
@@ -178,18 +177,17 @@ public final class LocalNode implements Node {
   }
 
   @Override
-  public String ask(String host, int port, String path, Duration patience) {
+  public String ask(IpAddress host, int port, String path, Duration patience) {
     return questions.ask(host, port, path, patience);
   }
 
   @Override
   public Optional<String> page(int port, String path, Duration patience) {
-    var server = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
-    return connections.page(server, path, "", patience);
+    return connections.page(LOOPBACK.socket(port), path, "", patience);
   }
 
   @Override
-  public boolean listens(String host, int port) {
+  public boolean listens(IpAddress host, int port) {
     return Questions.connects(host, port, CONNECT_MILLIS);
   }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Optional;
 
 /** Everything of the node that the agent uses besides its files. Tests have a fake. */
 public interface Node {
+  IpAddress LOOPBACK = IpAddress.of("127.0.0.1");
+
   /** What a command printed, errors included. */
   record Output(int code, String text) {
     public boolean ok() {
@@ -42,7 +45,7 @@ public interface Node {
    * @param source this node's address on the interface
    * @return hardware addresses by IP address, without those of this node
    */
-  Map<String, List<String>> neighbours(String nic, String source, List<String> addresses);
+  Map<IpAddress, List<String>> neighbours(String nic, IpAddress source, List<IpAddress> addresses);
 
   /**
    * Sends an HTTP request and returns the complete answer with its headers; empty text if there is
@@ -50,7 +53,7 @@ public interface Node {
    *
    * @param patience for the connection, and for each part of the answer
    */
-  String ask(String host, int port, String path, Duration patience);
+  String ask(IpAddress host, int port, String path, Duration patience);
 
   /**
    * Asks a program of this node on a connection that stays open for the next question. Returns the
@@ -59,7 +62,7 @@ public interface Node {
   Optional<String> page(int port, String path, Duration patience);
 
   /** Whether a program accepts connections there. */
-  boolean listens(String host, int port);
+  boolean listens(IpAddress host, int port);
 
   /** TCP ports on which programs of this node listen. */
   List<Integer> listening();

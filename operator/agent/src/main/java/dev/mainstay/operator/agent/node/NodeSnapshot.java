@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +17,12 @@ import java.util.Map;
  */
 public record NodeSnapshot(
     long millis,
-    KeepalivedText active,
+    AgentConfig active,
     boolean waiting,
-    Map<String, VrrpState> states,
+    Map<IpAddress, VrrpState> states,
     Keepalived keepalived,
     List<Link> links,
     Map<String, LoadBalancer> loadBalancers) {
-
   /** Rounds begin at full seconds, but take their looks some milliseconds earlier or later. */
   private static final int JITTER_MILLIS = 50;
 
@@ -63,7 +62,7 @@ public record NodeSnapshot(
   /** Whether this node answers for the address until its keepalived does. */
   public boolean lends(Vip vip) {
     return links.stream()
-        .anyMatch(link -> link.loopback() && link.addresses().contains(vip.cidr()));
+        .anyMatch(link -> link.loopback() && link.addresses().contains(vip.address().hostPrefix()));
   }
 
   /**

@@ -1,9 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,11 +21,11 @@ record Questions(LongSupplier millis) {
   private static final int LARGEST = 32 << 10;
 
   /** A complete answer, or empty text. */
-  String ask(String host, int port, String path, Duration patience) {
+  String ask(IpAddress host, int port, String path, Duration patience) {
     int each = Math.toIntExact(patience.toMillis());
     try (var socket = new Socket()) {
       socket.setSoTimeout(each);
-      socket.connect(new InetSocketAddress(InetAddress.ofLiteral(host), port), each);
+      socket.connect(host.socket(port), each);
       socket
           .getOutputStream()
           .write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -56,9 +55,9 @@ record Questions(LongSupplier millis) {
     return new String(answer, 0, length, StandardCharsets.ISO_8859_1);
   }
 
-  static boolean connects(String host, int port, int millis) {
+  static boolean connects(IpAddress host, int port, int millis) {
     try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.ofLiteral(host), port), millis);
+      socket.connect(host.socket(port), millis);
       return true;
     } catch (IOException e) {
       return false;

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.node.Keepalived.Task;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ public final class RunFolder {
 
   private final Path folder;
   private String text = "";
-  private KeepalivedText active = KeepalivedText.NONE;
+  private AgentConfig active = AgentConfig.NONE;
 
   /** Creates the subfolders. */
   public RunFolder(Path folder) throws IOException {
@@ -53,14 +53,14 @@ public final class RunFolder {
   }
 
   /** The configuration in force. */
-  public synchronized KeepalivedText active() {
+  public synchronized AgentConfig active() {
     String now = read(activeFile());
     if (now == null) {
       text = "";
-      active = KeepalivedText.NONE;
+      active = AgentConfig.NONE;
     } else if (!now.equals(text)) {
       text = now;
-      active = KeepalivedText.parse(now);
+      active = AgentConfig.parse(now);
     }
     return active;
   }
@@ -177,13 +177,14 @@ public final class RunFolder {
   }
 
   /** States by virtual IP. They are in files, because keepalived reports each one only once. */
-  public Map<String, VrrpState> states() {
-    Map<String, VrrpState> states = new TreeMap<>();
+  public Map<IpAddress, VrrpState> states() {
+    Map<IpAddress, VrrpState> states = new TreeMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("vrrp"))) {
       for (Path file : files) {
         String[] words = String.valueOf(read(file)).strip().split(" ", 2);
         if (words.length == 2) {
-          states.put(file.getFileName().toString(), new VrrpState(words[0], words[1].strip()));
+          IpAddress.parse(file.getFileName().toString())
+              .ifPresent(ip -> states.put(ip, new VrrpState(words[0], words[1].strip())));
         }
       }
     } catch (IOException e) {
@@ -193,8 +194,8 @@ public final class RunFolder {
   }
 
   /** Writes the file as a whole, or in place if there is no room for a second one. */
-  public void remember(String address, VrrpState state) throws IOException {
-    Path file = folder.resolve("vrrp").resolve(address);
+  public void remember(IpAddress address, VrrpState state) throws IOException {
+    Path file = folder.resolve("vrrp").resolve(address.toString());
     Path whole = folder.resolve("vrrp.new");
     String line = state.name() + " " + state.since();
     try {
@@ -208,8 +209,8 @@ public final class RunFolder {
   }
 
   public void forgetStates() throws IOException {
-    for (String address : states().keySet()) {
-      Files.deleteIfExists(folder.resolve("vrrp").resolve(address));
+    for (IpAddress address : states().keySet()) {
+      Files.deleteIfExists(folder.resolve("vrrp").resolve(address.toString()));
     }
   }
 
@@ -217,7 +218,7 @@ public final class RunFolder {
    * Tells keepalived whether the node has lost a source address. Returns whether that is news. The
    * file is changed in place, so it needs no room and is never empty.
    */
-  public boolean sourceLost(String address, boolean lost) throws IOException {
+  public boolean sourceLost(IpAddress address, boolean lost) throws IOException {
     Path file = folder.resolve("source-" + address);
     String before = read(file);
     String now = lost ? "1\n" : "0\n";

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.pages;
 
-import java.net.InetAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -22,7 +22,7 @@ public final class NodePages {
   private final Supplier<String> metrics;
   private final Supplier<Page> loadBalancerA;
   private final Supplier<Page> loadBalancerB;
-  private final Function<InetAddress, Optional<String>> clients;
+  private final Function<IpAddress, Optional<String>> clients;
   private volatile Content content = new Content("", 0, List.of());
 
   /**
@@ -51,7 +51,7 @@ public final class NodePages {
       Supplier<String> metrics,
       Supplier<Page> loadBalancerA,
       Supplier<Page> loadBalancerB,
-      Function<InetAddress, Optional<String>> clients) {
+      Function<IpAddress, Optional<String>> clients) {
     this.clients = clients;
     this.node = node;
     this.metrics = metrics;
@@ -63,7 +63,7 @@ public final class NodePages {
     content = next;
   }
 
-  Page answer(Request request, InetAddress source) {
+  Page answer(Request request, IpAddress source) {
     return switch (request.path()) {
       case "/healthz" -> Page.text(200, "ok\n");
       case "/whoami" -> Page.text(200, node + "\n");
@@ -72,7 +72,7 @@ public final class NodePages {
               ? Page.text(200, content.backends() + "\n")
               : Page.text(503, "no ready API server\n");
       case "/status", "/metrics", "/metrics/lb-a", "/metrics/lb-b" ->
-          source.isLoopbackAddress() || accepts(request.authorization())
+          source.inet().isLoopbackAddress() || accepts(request.authorization())
               ? guarded(request.path())
               : new Page(
                   401,
@@ -88,7 +88,7 @@ public final class NodePages {
    * Another node proves itself by its address, and by a digest of a token. Without the Secret the
    * address has to do, because a failover must not depend on the API.
    */
-  private Page clients(String authorization, InetAddress source) {
+  private Page clients(String authorization, IpAddress source) {
     List<String> known = content.digests();
     boolean agent =
         known.isEmpty() || Stream.of(authorization.split(" ", -1)).anyMatch(known::contains);

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.pages;
 
 import dev.mainstay.operator.protocol.http.PortLimits;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -180,6 +181,7 @@ public final class PageServer implements AutoCloseable {
 
   private void serve(Connection connection) throws IOException {
     Socket socket = connection.socket;
+    IpAddress client = IpAddress.of(socket.getInetAddress().getAddress());
     boolean last = false;
     while (!last) {
       Optional<Request> request = Request.parse(head(connection));
@@ -188,7 +190,7 @@ public final class PageServer implements AutoCloseable {
       }
       connection.end = millis.getAsLong() + ANSWER_MILLIS;
       last = request.get().last();
-      Page page = pages.answer(request.get(), socket.getInetAddress());
+      Page page = pages.answer(request.get(), client);
       socket.getOutputStream().write(page.bytes(last, request.get().method().equals("HEAD")));
       connection.end = millis.getAsLong() + IDLE_MILLIS;
     }

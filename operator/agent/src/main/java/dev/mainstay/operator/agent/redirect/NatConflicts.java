@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.redirect;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -52,7 +52,7 @@ public final class NatConflicts {
     String match = target < 0 ? rule : rule.substring(0, target);
     return !match.contains("ip daddr != ")
         && vips.stream()
-            .map(vip -> "ip daddr.*[^0-9.]" + Pattern.quote(vip.address()) + "[^0-9./]")
+            .map(vip -> "ip daddr.*[^0-9.]" + Pattern.quote(vip.address().toString()) + "[^0-9./]")
             .anyMatch(address -> Pattern.compile(address).matcher(match).find());
   }
 }

@@ -1,11 +1,12 @@
 package dev.mainstay.operator.agent.redirect;
 
 import dev.mainstay.operator.agent.config.ConfigRefusals;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.time.Duration;
 import java.util.List;
@@ -56,8 +57,8 @@ public final class Redirect {
    */
   public void next(NodeSnapshot snapshot) {
     // A kube-vip that is not Mainstay's leads clients to the API servers, and that stays so.
-    boolean stranger = snapshot.waiting() && snapshot.active().awaitedPort().orElse(0) > 0;
-    if (snapshot.active().redirectPort().isEmpty() || stranger) {
+    boolean stranger = snapshot.waiting() && snapshot.active().all().awaitedPort().orElse(0) > 0;
+    if (snapshot.active().ports().redirected().isEmpty() || stranger) {
       problem = "";
       flush();
       return;
@@ -66,8 +67,8 @@ public final class Redirect {
       flush();
       return;
     }
-    int port = snapshot.active().redirectPort().getAsInt();
-    String wanted = table.fill(snapshot.active().instances(), port);
+    int port = snapshot.active().ports().redirected().getAsInt();
+    String wanted = table.fill(snapshot.active().ipv4().vips(), port);
     String error = isWritten(wanted, snapshot.millis()) ? "" : write(wanted, port);
     entries = error.isEmpty() ? wanted : "";
     if (!error.isEmpty()) {
@@ -130,7 +131,7 @@ public final class Redirect {
     return ConfigRefusals.plain(at < 0 ? first : first.substring(at + "Error: ".length()));
   }
 
-  private String rival(KeepalivedText active, int port) {
+  private String rival(AgentConfig active, int port) {
     return node.natChains().stream()
         .filter(NatConflicts::comesFirst)
         .filter(
@@ -141,7 +142,7 @@ public final class Redirect {
                   node.run("nft", "list", "chain", chain.family(), chain.table(), chain.name())
                       .text(),
                   port,
-                  active.instances());
+                  active.ipv4().vips());
             })
         .findFirst()
         .map(chain -> ConfigRefusals.plain(NatConflicts.problem(chain)))
@@ -163,16 +164,22 @@ public final class Redirect {
    * alone is better than nothing.
    */
   public boolean standsIn(NodeSnapshot snapshot) {
-    if (snapshot.active().redirectPort().isEmpty() || snapshot.balanced()) {
+    if (snapshot.active().ports().redirected().isEmpty() || snapshot.balanced()) {
       return false;
     }
-    int port = snapshot.active().redirectPort().getAsInt();
+    int port = snapshot.active().ports().redirected().getAsInt();
+    List<Vrrp> instances = snapshot.active().ipv4().vrrp();
     // The question is plain HTTP. An API server that works says in its answer that it is an HTTPS
     // server. One that hangs accepts the connection and is silent.
-    return snapshot.active().ownAddresses().stream()
+    return instances.stream()
+            .map(Vrrp::source)
+            .distinct()
             .filter(own -> snapshot.links().stream().anyMatch(link -> link.has(own)))
             .anyMatch(own -> node.ask(own, port, "/", PATIENCE).contains("HTTPS server"))
-        && snapshot.active().peers().stream()
+        && instances.stream()
+            .flatMap(vrrp -> vrrp.peers().stream())
+            .distinct()
+            .sorted()
             .noneMatch(
                 peer -> HttpResponses.ok(node.ask(peer, slot.statusPort(), "/backends", PATIENCE)));
   }

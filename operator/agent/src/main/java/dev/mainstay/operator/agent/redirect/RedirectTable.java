@@ -6,10 +6,9 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.port;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
-import dev.mainstay.operator.agent.rules.Vip;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
-import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.List;
 
@@ -160,16 +159,14 @@ public record RedirectTable(PortSlot slot) {
   public String fill(List<Vip> vips, int clientPort) {
     var file = new ConfigWriter();
     for (Vip vip : vips) {
-      if (vip.ipv4()) {
-        ConfigWord entry =
-            joined(
-                word("redirected { "),
-                address(IpAddress.of(vip.address())),
-                word(" . "),
-                port(clientPort),
-                word(" };"));
-        file.line(word("add element ip"), table(), entry);
-      }
+      ConfigWord entry =
+          joined(
+              word("redirected { "),
+              address(vip.address()),
+              word(" . "),
+              port(clientPort),
+              word(" };"));
+      file.line(word("add element ip"), table(), entry);
     }
     return (flush() + "; " + file.text().replace('\n', ' ')).strip();
   }

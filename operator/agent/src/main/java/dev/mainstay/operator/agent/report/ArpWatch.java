@@ -2,7 +2,6 @@ package dev.mainstay.operator.agent.report;
 
 import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Finds other machines that answer for a virtual IP of this node. They may report nothing: a node
@@ -58,14 +58,15 @@ public final class ArpWatch {
   /**
    * Takes the replies to the last probes, and sends the next ones.
    *
+   * @param ipv4 whether a virtual IP can be asked for by ARP
    * @param millis a clock that never jumps
    * @return see {@link NodeReport#alsoAnswering}
    */
-  public Map<IpAddress, List<String>> next(NodeReport report, long millis) {
+  public Map<IpAddress, List<String>> next(
+      NodeReport report, Predicate<IpAddress> ipv4, long millis) {
     List<NodeReport.Vrrp> held =
         report.vrrp().stream()
-            .filter(
-                vrrp -> vrrp.present() && !vrrp.routed() && vrrp.address().family() == Family.IPV4)
+            .filter(vrrp -> vrrp.present() && !vrrp.routed() && ipv4.test(vrrp.address()))
             .toList();
     probes.keySet().retainAll(held.stream().map(NodeReport.Vrrp::address).toList());
     if (!held.isEmpty()) {
@@ -78,7 +79,7 @@ public final class ArpWatch {
   }
 
   private void take(Arp.Reply reply) {
-    Probe probe = probes.get(IpAddress.of(reply.address()));
+    Probe probe = probes.get(reply.address());
     if (probe == null || !reply.to().equals(probe.mac())) {
       return;
     }
@@ -113,7 +114,7 @@ public final class ArpWatch {
       String mac = nic.mac();
       if (nic.name().equals(vrrp.iface()) && mac != null) {
         try {
-          arp.probe(nic.name(), mac, vrrp.address().toString());
+          arp.probe(nic.name(), mac, vrrp.address());
           probes.put(vrrp.address(), new Probe(mac, millis, machines));
         } catch (IOException e) {
           complain(e);

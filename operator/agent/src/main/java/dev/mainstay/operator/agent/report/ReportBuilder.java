@@ -1,12 +1,11 @@
 package dev.mainstay.operator.agent.report;
 
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
-import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
@@ -57,10 +56,10 @@ public final class ReportBuilder {
     } else if (stopped == null) {
       stopped = now;
     }
-    KeepalivedText active = snapshot.active();
+    AgentConfig active = snapshot.active();
     return new NodeReport(
         node,
-        active.instances().stream().map(vip -> vrrp(snapshot, vip, now)).toList(),
+        active.vips().stream().map(vip -> vrrp(snapshot, vip, now)).toList(),
         new NodeReport.Config(
             active.generation(), active.hash(), facts.refused(), facts.redirect()),
         snapshot.loadBalancers(),
@@ -77,7 +76,7 @@ public final class ReportBuilder {
       state = new VrrpState("STOP", stopped);
     }
     return new NodeReport.Vrrp(
-        IpAddress.of(vip.address()),
+        vip.address(),
         vip.nic(),
         state.name(),
         state.since().isEmpty() ? now : state.since(),
@@ -93,14 +92,10 @@ public final class ReportBuilder {
     int room = MOST_ADDRESSES;
     for (Link link : links) {
       if (link.up() && !link.loopback() && !link.addresses().isEmpty() && room > 0) {
-        List<String> addresses =
+        List<IpPrefix> addresses =
             link.addresses().subList(0, Math.min(room, link.addresses().size()));
         room -= addresses.size();
-        nics.add(
-            new Nic(
-                UNUSUAL.matcher(link.name()).replaceAll("?"),
-                link.mac(),
-                IpPrefix.parseAll(addresses)));
+        nics.add(new Nic(UNUSUAL.matcher(link.name()).replaceAll("?"), link.mac(), addresses));
       }
     }
     return nics.subList(0, Math.min(MOST_INTERFACES, nics.size()));

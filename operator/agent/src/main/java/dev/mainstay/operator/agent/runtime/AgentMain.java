@@ -195,8 +195,8 @@ public final class AgentMain {
     rounds.incrementAndGet();
     try {
       Agent.Findings found = agent.round();
-      NodeReport report =
-          deadConnections.after(found).withAlsoAnswering(arp.next(found.report(), clock.millis()));
+      var others = arp.next(found.report(), machine.files().active().ipv4()::has, clock.millis());
+      NodeReport report = deadConnections.after(found).withAlsoAnswering(others);
       pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {
       log("this round failed: " + e);

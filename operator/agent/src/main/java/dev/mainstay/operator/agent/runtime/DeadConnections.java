@@ -9,9 +9,10 @@ import dev.mainstay.operator.agent.backends.LocalNetwork;
 import dev.mainstay.operator.agent.kernel.LinuxTcp;
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
@@ -20,12 +21,8 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
@@ -47,7 +44,7 @@ final class DeadConnections {
   private final BackendWatch backends;
   private final ExclusionSource replicas;
   private final ExclusionWatch exclusions;
-  private WakeUpConfig config = WakeUpConfig.NONE;
+  private AgentConfig config = AgentConfig.NONE;
 
   /** {@code pagePort}: of the operator's replicas. */
   DeadConnections(Machine machine, HeldAddresses held, SourceWatch sources, int pagePort) {
@@ -65,18 +62,16 @@ final class DeadConnections {
   /** Called after each round. Adds the woken clients and the excluded nodes to its report. */
   NodeReport after(Agent.Findings round) {
     backends.update(round.report().loadBalancers());
-    WakeUpConfig active = machine.files().active().wakeUp();
+    AgentConfig active = machine.files().active();
     if (!active.equals(config)) {
       config = active;
       wakeUpWork.tell();
     }
     wakeUp.fetch(round.digests(), threads);
-    Map<IpAddress, Integer> woken = new TreeMap<>();
-    wakeUp.woken().forEach((address, count) -> woken.put(IpAddress.of(address), count));
-    return round.report().withWoken(woken).withExcluded(exclusions.excluded().names());
+    return round.report().withWoken(wakeUp.woken()).withExcluded(exclusions.excluded().names());
   }
 
-  Optional<String> clientsPage(InetAddress asking) {
+  Optional<String> clientsPage(IpAddress asking) {
     return own.page(asking);
   }
 
@@ -96,12 +91,11 @@ final class DeadConnections {
    * for.
    */
   private void rehearse() {
-    InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
     int port = machine.slot().statusPort();
     try {
       tcp.established(any -> true, connection -> false);
-      try (Tcp.Sender sender = tcp.sender(loopback)) {
-        sender.send(TcpSegment.ACK, port, new InetSocketAddress(loopback, port));
+      try (Tcp.Sender sender = tcp.sender(Node.LOOPBACK)) {
+        sender.send(TcpSegment.ACK, port, Node.LOOPBACK.socket(port));
       }
     } catch (IOException e) {
       machine.log().accept("this node may not be able to wake clients: " + e.getMessage());

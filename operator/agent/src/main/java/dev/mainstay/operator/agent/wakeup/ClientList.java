@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param held whether the node has the address. If not, these are the clients that it has left
  *     behind
  */
-record ClientList(String address, boolean held, Clients clients) {
+record ClientList(IpAddress address, boolean held, Clients clients) {
   /**
    * Connections that a node lists, for all its virtual IPs together. Both load balancers together
    * accept as many by default. Waking them takes eight seconds.
@@ -40,34 +41,37 @@ record ClientList(String address, boolean held, Clients clients) {
     return text.append(LAST_LINE).toString();
   }
 
-  /** Empty if the page is cut off, too long or in another format. */
+  /**
+   * Empty if the page is cut off, too long or in another format. A line for something that is no
+   * address is left out.
+   */
   static Optional<List<ClientList>> parse(String page) {
     if (!page.startsWith(FIRST_LINE) || !page.endsWith("\n" + LAST_LINE)) {
       return Optional.empty();
     }
     String body = page.substring(FIRST_LINE.length(), page.length() - LAST_LINE.length());
     List<ClientList> lists = new ArrayList<>();
-    for (String line : body.lines().limit(MOST_ADDRESSES + 1).toList()) {
-      Optional<ClientList> list = line(line);
-      if (list.isEmpty()) {
+    List<String> lines = body.lines().limit(MOST_ADDRESSES + 1).toList();
+    for (String line : lines) {
+      String[] words = line.split(" ", 4);
+      Optional<Clients> clients =
+          words.length == 3 && (words[1].equals(HELD) || words[1].equals(RELEASED))
+              ? clients(words[2])
+              : Optional.empty();
+      if (clients.isEmpty()) {
         return Optional.empty();
       }
-      lists.add(list.get());
+      IpAddress.parse(words[0])
+          .ifPresent(ip -> lists.add(new ClientList(ip, words[1].equals(HELD), clients.get())));
     }
     int total = lists.stream().mapToInt(list -> list.clients.size()).sum();
-    return total > LIMIT || lists.size() > MOST_ADDRESSES ? Optional.empty() : Optional.of(lists);
+    return total > LIMIT || lines.size() > MOST_ADDRESSES ? Optional.empty() : Optional.of(lists);
   }
 
-  private static Optional<ClientList> line(String line) {
-    String[] words = line.split(" ", 4);
-    if (words.length != 3 || !(words[1].equals(HELD) || words[1].equals(RELEASED))) {
-      return Optional.empty();
-    }
+  private static Optional<Clients> clients(String base64) {
     try {
-      byte[] bytes = Base64.getDecoder().decode(words[2]);
-      return bytes.length % Long.BYTES == 0
-          ? Optional.of(new ClientList(words[0], words[1].equals(HELD), Clients.of(bytes)))
-          : Optional.empty();
+      byte[] bytes = Base64.getDecoder().decode(base64);
+      return bytes.length % Long.BYTES == 0 ? Optional.of(Clients.of(bytes)) : Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

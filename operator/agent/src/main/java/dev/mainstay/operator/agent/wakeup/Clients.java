@@ -1,8 +1,7 @@
 package dev.mainstay.operator.agent.wakeup;
 
-import java.net.InetAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.LongStream;
@@ -60,12 +59,7 @@ final class Clients {
 
   InetSocketAddress client(int index) {
     byte[] address = ByteBuffer.allocate(4).putInt((int) (sorted[index] >> 32)).array();
-    try {
-      return new InetSocketAddress(
-          InetAddress.getByAddress(address), (int) ((sorted[index] >> 16) & PORT_MASK));
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException("four bytes are an address", e);
-    }
+    return IpAddress.of(address).socket((int) ((sorted[index] >> 16) & PORT_MASK));
   }
 
   int serverPort(int index) {

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.Tcp;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.rules.Vrrp;
-import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -29,11 +29,11 @@ public final class OwnClients {
 
   private record Remembered(Clients clients, long until) {}
 
-  private final Map<String, Remembered> remembered = new HashMap<>();
+  private final Map<IpAddress, Remembered> remembered = new HashMap<>();
   private final Machine machine;
   private final Tcp tcp;
   private final HeldAddresses held;
-  private Map<String, Clients> clients = Map.of();
+  private Map<IpAddress, Clients> clients = Map.of();
   private long readAt = -IDLE_REUSE_MILLIS;
   private String problem = "";
   private boolean overLimit;
@@ -49,12 +49,12 @@ public final class OwnClients {
   }
 
   /** The lists of the virtual IPs that the asking node may hold; empty if it may hold none. */
-  public synchronized Optional<String> page(InetAddress asking) {
-    WakeUpConfig config = machine.files().active().wakeUp();
-    List<String> shared =
-        config.instances().stream()
-            .filter(instance -> instance.peers().contains(asking.getHostAddress()))
-            .map(Vrrp::address)
+  public synchronized Optional<String> page(IpAddress asking) {
+    AgentConfig config = machine.files().active();
+    List<IpAddress> shared =
+        config.wakeUps().stream()
+            .filter(instance -> instance.others().contains(asking))
+            .map(Peers::address)
             .toList();
     if (shared.isEmpty()) {
       return Optional.empty();
@@ -68,7 +68,7 @@ public final class OwnClients {
     return Optional.of(ClientList.format(shared.stream().map(this::list).toList()));
   }
 
-  private ClientList list(String address) {
+  private ClientList list(IpAddress address) {
     boolean here = held.get().contains(address);
     Remembered closed = remembered.get(address);
     if (closed != null && !here && machine.time().millis() < closed.until) {
@@ -79,8 +79,8 @@ public final class OwnClients {
   }
 
   /** Goes on listing the clients of a lost address for a while, although their sockets close. */
-  synchronized void remember(String address) {
-    read(machine.files().active().wakeUp());
+  synchronized void remember(IpAddress address) {
+    read(machine.files().active());
     remembered.put(
         address,
         new Remembered(
@@ -98,14 +98,15 @@ public final class OwnClients {
     return overLimit;
   }
 
-  private void read(WakeUpConfig config) {
+  private void read(AgentConfig config) {
     readAt = machine.time().millis();
     var found = new Collector(config);
     int redirected = machine.slot().redirectTarget();
     String before = problem;
     try {
       tcp.established(
-          port -> port == config.port() || port == config.apiPort() || port == redirected,
+          port ->
+              port == config.ports().client() || port == config.ports().api() || port == redirected,
           found::add);
       overLimit = found.count > ClientList.LIMIT;
       problem =
@@ -124,17 +125,13 @@ public final class OwnClients {
     clients = found.byAddress();
   }
 
-  /** Sorts connections by virtual IP. */
+  /** Sorts connections by virtual IP. The keys are the JDK's, because thousands are looked up. */
   private static final class Collector {
     private final Map<InetAddress, LongStream.Builder> entries = new HashMap<>();
     private int count;
 
-    Collector(WakeUpConfig config) {
-      for (Vrrp instance : config.instances()) {
-        if (InetAddress.ofLiteral(instance.address()) instanceof Inet4Address address) {
-          entries.put(address, LongStream.builder());
-        }
-      }
+    Collector(AgentConfig config) {
+      config.wakeUps().forEach(vip -> entries.put(vip.address().inet(), LongStream.builder()));
     }
 
     /** Returns false at the first client above the limit. */
@@ -153,9 +150,10 @@ public final class OwnClients {
     }
 
     /** Without addresses that have no client. */
-    Map<String, Clients> byAddress() {
-      Map<String, Clients> all = new HashMap<>();
-      entries.forEach((ip, list) -> all.put(ip.getHostAddress(), Clients.of(list.build())));
+    Map<IpAddress, Clients> byAddress() {
+      Map<IpAddress, Clients> all = new HashMap<>();
+      entries.forEach(
+          (ip, list) -> all.put(IpAddress.of(ip.getAddress()), Clients.of(list.build())));
       all.values().removeIf(list -> list.size() == 0);
       return all;
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,12 @@ final class PeerLists {
   /** Shorter than the time after which an unused connection is closed. */
   private static final int RARELY_MILLIS = 3800;
 
-  private record Key(String peer, String address) {}
+  private record Key(IpAddress peer, IpAddress address) {}
 
   private record Received(ClientList list, long millis) {}
 
   private final Map<Key, Received> received = new HashMap<>();
-  private final Map<String, Long> askedAt = new HashMap<>();
+  private final Map<IpAddress, Long> askedAt = new HashMap<>();
 
   /**
    * Whether it is time to ask a node for its lists. A node without clients is asked rarely, as long
@@ -30,7 +31,7 @@ final class PeerLists {
    * @param addresses that both nodes may hold
    * @param held those that this node has
    */
-  boolean ask(String peer, List<String> addresses, Set<String> held, long millis) {
+  boolean ask(IpAddress peer, List<IpAddress> addresses, Set<IpAddress> held, long millis) {
     Long last = askedAt.get(peer);
     boolean quiet =
         addresses.stream()
@@ -42,7 +43,7 @@ final class PeerLists {
     return true;
   }
 
-  private boolean isIdle(String peer, String address) {
+  private boolean isIdle(IpAddress peer, IpAddress address) {
     Received last = received.get(new Key(peer, address));
     return last != null
         && last.millis >= askedAt.getOrDefault(peer, Long.MAX_VALUE)
@@ -51,7 +52,7 @@ final class PeerLists {
   }
 
   /** Whether another node has just said that it has the address. */
-  boolean hasHolder(String address, long millis) {
+  boolean hasHolder(IpAddress address, long millis) {
     return received.values().stream()
         .anyMatch(
             r ->
@@ -64,7 +65,7 @@ final class PeerLists {
    * Keeps a node's list. Returns the clients that it has left behind since its list before: none
    * while it has the address, because then its connections may still work.
    */
-  Clients put(String peer, ClientList list, long millis) {
+  Clients put(IpAddress peer, ClientList list, long millis) {
     Received before = received.put(new Key(peer, list.address()), new Received(list, millis));
     if (list.held()) {
       return Clients.NONE;
@@ -75,7 +76,7 @@ final class PeerLists {
   }
 
   /** The clients that any other node had on the address when it answered last. */
-  Clients of(String address, long millis) {
+  Clients of(IpAddress address, long millis) {
     return received.values().stream()
         .filter(r -> r.list.address().equals(address) && millis - r.millis <= MAX_AGE_MILLIS)
         .map(r -> r.list.clients())
@@ -83,7 +84,7 @@ final class PeerLists {
   }
 
   /** Frees the memory of old lists and of nodes that have left. */
-  void retain(Set<String> peers, long millis) {
+  void retain(Set<IpAddress> peers, long millis) {
     askedAt.keySet().retainAll(peers);
     received.values().removeIf(r -> millis - r.millis > MAX_AGE_MILLIS);
   }

@@ -1,8 +1,7 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.protocol.http.ConnectionPool;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,20 +20,17 @@ public interface PeerPages {
    * @param digests of the status tokens. Pods that the node masquerades have its address, too, but
    *     only the agents know these
    */
-  Optional<String> fetch(String source, String peer, List<String> digests);
+  Optional<String> fetch(IpAddress source, IpAddress peer, List<String> digests);
 
   /** {@code millis}: a clock that never jumps. */
   static PeerPages overHttp(int port, LongSupplier millis) {
-    Map<String, ConnectionPool> bySource = new ConcurrentHashMap<>();
+    Map<IpAddress, ConnectionPool> bySource = new ConcurrentHashMap<>();
     return (source, peer, digests) ->
         bySource
             .computeIfAbsent(
-                source,
-                own ->
-                    new ConnectionPool(
-                        () -> millis.getAsLong() * 1_000_000, InetAddress.ofLiteral(own)))
+                source, own -> new ConnectionPool(() -> millis.getAsLong() * 1_000_000, own))
             .page(
-                new InetSocketAddress(InetAddress.ofLiteral(peer), port),
+                peer.socket(port),
                 "/clients",
                 "Authorization: Node " + String.join(" ", digests) + "\r\n",
                 TIMEOUT);

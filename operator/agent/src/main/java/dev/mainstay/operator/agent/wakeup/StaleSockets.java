@@ -1,16 +1,16 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.rules.WakeUpConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
+import dev.mainstay.operator.protocol.net.IpAddress;
 
 /** Closes the sockets that the kernel keeps on a virtual IP after this node has lost it. */
 record StaleSockets(Machine machine) {
   /** Their own address is the virtual IP, so no segment of the new holder can reach them. */
-  void closeLocalClients(String address, WakeUpConfig config) {
+  void closeLocalClients(IpAddress address, Ports ports) {
     close(
         address,
-        "dst %s and ( dport = :%d or dport = :%d )"
-            .formatted(address, config.port(), config.apiPort()),
+        "dst %s and ( dport = :%d or dport = :%d )".formatted(address, ports.client(), ports.api()),
         "local clients");
   }
 
@@ -18,15 +18,15 @@ record StaleSockets(Machine machine) {
    * The kernel forwards no packet for which it finds a socket. So as long as these exist, the pods
    * of this node cannot answer the new holder.
    */
-  void closeServers(String address, WakeUpConfig config) {
+  void closeServers(IpAddress address, Ports ports) {
     close(
         address,
         "( sport = :%d or sport = :%d or sport = :%d )"
-            .formatted(config.port(), config.apiPort(), machine.slot().redirectTarget()),
+            .formatted(ports.client(), ports.api(), machine.slot().redirectTarget()),
         "other clients");
   }
 
-  private void close(String address, String filter, String whose) {
+  private void close(IpAddress address, String filter, String whose) {
     // ss prints each socket, and many thousands of lines would not fit into the heap.
     String count =
         machine

@@ -1,14 +1,14 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.Tcp;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.VrrpState;
-import dev.mainstay.operator.agent.rules.Vrrp;
-import dev.mainstay.operator.agent.rules.WakeUpConfig;
 import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
+import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class WakeUp {
   private String problem = "";
 
   /** Another node's address, and this node's in the same network. */
-  private record Peer(String address, String source) {}
+  private record Peer(IpAddress address, IpAddress source) {}
 
   /** {@code moreWork}: called when {@link #step} should run soon. It must return at once. */
   public WakeUp(
@@ -69,10 +69,10 @@ public final class WakeUp {
    * @param threads a dead node must delay neither the caller nor the lists of the others
    */
   public void fetch(List<String> digests, Executor threads) {
-    WakeUpConfig config = machine.files().active().wakeUp();
-    Map<Peer, List<String>> shared = new HashMap<>();
-    for (Vrrp instance : config.instances()) {
-      for (String peer : instance.peers()) {
+    AgentConfig config = machine.files().active();
+    Map<Peer, List<IpAddress>> shared = new HashMap<>();
+    for (Peers instance : config.wakeUps()) {
+      for (IpAddress peer : instance.others()) {
         shared
             .computeIfAbsent(new Peer(peer, instance.source()), p -> new ArrayList<>())
             .add(instance.address());
@@ -83,12 +83,12 @@ public final class WakeUp {
     shared.forEach(
         (peer, addresses) -> {
           if (!fetching.contains(peer) && plan.ask(peer.address, addresses, now)) {
-            threads.execute(() -> fetch(peer, addresses, digests, config.port()));
+            threads.execute(() -> fetch(peer, addresses, digests, config.ports().client()));
           }
         });
   }
 
-  private void fetch(Peer peer, List<String> addresses, List<String> digests, int port) {
+  private void fetch(Peer peer, List<IpAddress> addresses, List<String> digests, int port) {
     if (!fetching.add(peer)) {
       return;
     }
@@ -110,22 +110,22 @@ public final class WakeUp {
 
   /** Does what is due. Returns the milliseconds until it should run again. For one thread. */
   public long step() {
-    WakeUpConfig config = machine.files().active().wakeUp();
-    Set<String> moving =
-        config.instances().stream()
-            .map(Vrrp::address)
+    AgentConfig config = machine.files().active();
+    Set<IpAddress> moving =
+        config.wakeUps().stream()
+            .map(Peers::address)
             .filter(held.get()::contains)
             .collect(Collectors.toSet());
     var stale = new StaleSockets(machine);
-    for (String lost : plan.hold(moving, config.port(), machine.time().millis())) {
+    for (IpAddress lost : plan.hold(moving, config.ports().client(), machine.time().millis())) {
       // A node that has left the endpoint no longer knows the ports.
-      if (config.port() > 0) {
-        stale.closeLocalClients(lost, config);
+      if (config.ports().client() > 0) {
+        stale.closeLocalClients(lost, config.ports());
       }
     }
-    for (String address : plan.takenOver(machine.time().millis())) {
+    for (IpAddress address : plan.takenOver(machine.time().millis())) {
       own.remember(address);
-      stale.closeServers(address, config);
+      stale.closeServers(address, config.ports());
     }
     plan.next(machine.time().millis())
         .filter(burst -> isMeantToHold(burst.address()))
@@ -138,7 +138,7 @@ public final class WakeUp {
    * Somebody may have added the address to a backup by hand. Packets from there would draw the
    * clients away from the holder. The agent itself lends an address on lo.
    */
-  private boolean isMeantToHold(String address) {
+  private boolean isMeantToHold(IpAddress address) {
     VrrpState state = machine.files().states().get(address);
     return !machine.files().active().isKeepalived()
         || (state != null && state.holds())
@@ -153,7 +153,7 @@ public final class WakeUp {
     Clients clients = burst.clients();
     LongStream.Builder accepted = LongStream.builder();
     Optional<IOException> failure = Optional.empty();
-    try (Tcp.Sender sender = tcp.sender(InetAddress.ofLiteral(burst.address()))) {
+    try (Tcp.Sender sender = tcp.sender(burst.address())) {
       for (int i = 0; i < clients.size(); i++) {
         try {
           sender.send(burst.segment(), clients.serverPort(i), clients.client(i));
@@ -172,7 +172,7 @@ public final class WakeUp {
     failure.ifPresent(e -> complain(burst.address(), e));
   }
 
-  private void complain(String address, IOException e) {
+  private void complain(IpAddress address, IOException e) {
     String text =
         "a client of %s cannot be woken (%s). A firewall on this node has to let packets out that connection tracking calls INVALID"
             .formatted(address, e.getMessage());
@@ -183,7 +183,7 @@ public final class WakeUp {
   }
 
   /** By virtual IP, how many clients this node woke when it got the address the last time. */
-  public Map<String, Integer> woken() {
+  public Map<IpAddress, Integer> woken() {
     return plan.woken();
   }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +26,12 @@ final class WakeUpPlan {
   private final int redirectTarget;
   private final PeerLists lists = new PeerLists();
   private final WakeUpSchedule schedule = new WakeUpSchedule();
-  private final Map<String, Move> moves = new HashMap<>();
+  private final Map<IpAddress, Move> moves = new HashMap<>();
 
   /** Addresses that this node has lost, and that no other node is known to have yet. */
-  private final Set<String> given = new HashSet<>();
+  private final Set<IpAddress> given = new HashSet<>();
 
-  private Set<String> held = Set.of();
+  private Set<IpAddress> held = Set.of();
 
   /** {@code redirectTarget}: the load balancers' port, which the clients know as another one. */
   WakeUpPlan(int redirectTarget) {
@@ -42,15 +43,15 @@ final class WakeUpPlan {
    *
    * @param port that the clients use
    */
-  synchronized List<String> hold(Set<String> now, int port, long millis) {
-    for (String address : now) {
+  synchronized List<IpAddress> hold(Set<IpAddress> now, int port, long millis) {
+    for (IpAddress address : now) {
       if (!held.contains(address)) {
         moves.put(address, new Move(millis, Clients.NONE));
         schedule.add(
             address, lists.of(address, millis).withServerPort(redirectTarget, port), millis);
       }
     }
-    List<String> lost = held.stream().filter(address -> !now.contains(address)).toList();
+    List<IpAddress> lost = held.stream().filter(address -> !now.contains(address)).toList();
     lost.forEach(schedule::cancel);
     given.addAll(lost);
     given.removeAll(now);
@@ -62,19 +63,19 @@ final class WakeUpPlan {
    * Returns each lost address once, when another node has it. Until then it may come back, and its
    * connections would go on working.
    */
-  synchronized List<String> takenOver(long millis) {
-    List<String> taken = given.stream().filter(a -> lists.hasHolder(a, millis)).toList();
+  synchronized List<IpAddress> takenOver(long millis) {
+    List<IpAddress> taken = given.stream().filter(a -> lists.hasHolder(a, millis)).toList();
     taken.forEach(given::remove);
     return taken;
   }
 
   /** See {@link PeerLists#ask}. */
-  synchronized boolean ask(String peer, List<String> addresses, long millis) {
+  synchronized boolean ask(IpAddress peer, List<IpAddress> addresses, long millis) {
     return lists.ask(peer, addresses, held, millis);
   }
 
   /** Returns whether the list has added work. */
-  synchronized boolean received(String peer, ClientList list, int port, long millis) {
+  synchronized boolean received(IpAddress peer, ClientList list, int port, long millis) {
     Clients left = lists.put(peer, list, millis);
     if (left.size() == 0 || !held.contains(list.address())) {
       return list.held() && given.contains(list.address());
@@ -85,7 +86,7 @@ final class WakeUpPlan {
     return true;
   }
 
-  synchronized void retain(Set<String> peers, long millis) {
+  synchronized void retain(Set<IpAddress> peers, long millis) {
     lists.retain(peers, millis);
   }
 
@@ -98,7 +99,7 @@ final class WakeUpPlan {
   }
 
   /** Counts the clients whose segment the kernel has accepted, each one once. */
-  synchronized void sent(String address, Clients clients, long millis) {
+  synchronized void sent(IpAddress address, Clients clients, long millis) {
     Move move = moves.get(address);
     if (move != null && millis - move.millis <= MOVE_MILLIS) {
       Clients distinct =
@@ -110,8 +111,8 @@ final class WakeUpPlan {
   }
 
   /** By virtual IP, how many clients this node woke when it got the address the last time. */
-  synchronized Map<String, Integer> woken() {
-    Map<String, Integer> counts = new TreeMap<>();
+  synchronized Map<IpAddress, Integer> woken() {
+    Map<IpAddress, Integer> counts = new TreeMap<>();
     moves.forEach((address, move) -> counts.put(address, move.woken.size()));
     return counts;
   }

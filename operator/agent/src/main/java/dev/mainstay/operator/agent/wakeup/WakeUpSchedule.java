@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.TcpSegment;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,16 +28,16 @@ final class WakeUpSchedule {
   private static final int MOST_BATCHES = 16;
 
   /** Segments that are sent together. */
-  record Burst(String address, Clients clients, TcpSegment segment) {}
+  record Burst(IpAddress address, Clients clients, TcpSegment segment) {}
 
   private static final class Batch {
-    private final String address;
+    private final IpAddress address;
     private final Clients clients;
     private int round;
     private int position;
     private long due;
 
-    Batch(String address, Clients clients, long due) {
+    Batch(IpAddress address, Clients clients, long due) {
       this.address = address;
       this.clients = clients;
       this.due = due;
@@ -46,7 +47,7 @@ final class WakeUpSchedule {
   private final List<Batch> batches = new ArrayList<>();
   private long nextBurst = Long.MIN_VALUE;
 
-  void add(String address, Clients clients, long millis) {
+  void add(IpAddress address, Clients clients, long millis) {
     if (clients.size() == 0) {
       return;
     }
@@ -57,7 +58,7 @@ final class WakeUpSchedule {
   }
 
   /** For an address that this node no longer has. */
-  void cancel(String address) {
+  void cancel(IpAddress address) {
     batches.removeIf(batch -> batch.address.equals(address));
   }
 

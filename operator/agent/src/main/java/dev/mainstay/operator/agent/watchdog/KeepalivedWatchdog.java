@@ -6,10 +6,10 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Signal;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Keepalived;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,7 +59,7 @@ public final class KeepalivedWatchdog {
     if (badSince == NEVER) {
       badSince = snapshot.millis();
     }
-    KeepalivedText active = snapshot.active();
+    AgentConfig active = snapshot.active();
     // Until another node can have taken the addresses, this one is the only one that serves them.
     boolean tooEarly = snapshot.millis() - badSince < active.graceMillis();
     // A keepalived that waits and has never run leaves the addresses to the other program.
@@ -67,7 +67,7 @@ public final class KeepalivedWatchdog {
     if (tooEarly || !active.hasPeers() || neverRan) {
       return actions;
     }
-    actions.add(new Remove(new Leftovers(active.instances(), label), fault));
+    actions.add(new Remove(new Leftovers(active.vips(), label), fault));
     if (!fault.equals(NOT_RUNNING)) {
       // If it continued, it would still believe that it has the addresses. Its container restarts
       // it.

@@ -5,11 +5,13 @@ import dev.mainstay.operator.agent.action.Action.Lend;
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +32,7 @@ public final class KubeVipWatchdog {
 
   private static final int FOR_EVER = Integer.MAX_VALUE;
 
-  private Map<String, VrrpState> states = Map.of();
+  private Map<IpAddress, VrrpState> states = Map.of();
 
   /** Addresses that are or were announced by BGP. kube-vip does not remove them when it ends. */
   private final Set<Vip> routed = new HashSet<>();
@@ -42,7 +44,7 @@ public final class KubeVipWatchdog {
   private final Map<Integer, Long> answered = new TreeMap<>();
 
   /** States by virtual IP, as keepalived would report them. */
-  public Map<String, VrrpState> states() {
+  public Map<IpAddress, VrrpState> states() {
     return states;
   }
 
@@ -56,16 +58,18 @@ public final class KubeVipWatchdog {
    * @param now the node's date and time
    */
   public void observe(
-      KeepalivedText active,
+      AgentConfig active,
       List<Link> links,
       long millis,
       IntPredicate answers,
       Supplier<Optional<String>> withheld,
       String now) {
     Optional<String> obstacle =
-        active.instances().stream().anyMatch(Vip::routed) ? withheld.get() : Optional.empty();
+        active.vips().stream().anyMatch(Vip::routed) ? withheld.get() : Optional.empty();
+    Set<Integer> networks = new TreeSet<>();
+    active.vips().forEach(vip -> vip.network().ifPresent(networks::add));
     Set<Integer> answering = new TreeSet<>();
-    for (int network : new TreeSet<>(active.networks().values())) {
+    for (int network : networks) {
       if (answers.test(network)) {
         answering.add(network);
         answered.put(network, millis);
@@ -74,10 +78,10 @@ public final class KubeVipWatchdog {
       }
     }
     working = answering;
-    Map<String, VrrpState> next = new TreeMap<>();
-    for (Vip vip : active.instances()) {
+    Map<IpAddress, VrrpState> next = new TreeMap<>();
+    for (Vip vip : active.vips()) {
       boolean here = NodeSnapshot.has(links, vip);
-      boolean able = works(active, vip);
+      boolean able = works(vip);
       String name = here ? "MASTER" : able ? "BACKUP" : "FAULT";
       if (vip.routed()) {
         routed.add(vip);
@@ -100,44 +104,42 @@ public final class KubeVipWatchdog {
    */
   public List<Action> next(NodeSnapshot snapshot, String label) {
     List<Action> actions = new ArrayList<>();
-    for (Vip vip : snapshot.active().instances()) {
+    for (Vip vip : snapshot.active().vips()) {
       if (!vip.routed() && snapshot.has(vip) && isSilent(snapshot, vip)) {
         actions.add(new Remove(new Leftovers(List.of(vip), label), SILENT));
       }
     }
     // An address that is gone is forgotten. If the endpoint gets it again, kube-vip may add it
     // before the agent has the new configuration, and the agent would remove it.
-    routed.removeIf(vip -> !snapshot.active().instances().contains(vip) && !snapshot.has(vip));
+    routed.removeIf(vip -> !snapshot.active().has(vip) && !snapshot.has(vip));
     for (Vip vip : routed) {
-      if (!snapshot.active().instances().contains(vip)) {
+      if (!snapshot.active().has(vip)) {
         actions.add(
             new Remove(
                 new Leftovers(List.of(vip), label), "spec.virtualIPs does not have it any more"));
-      } else if (!snapshot.has(vip) && works(snapshot.active(), vip)) {
+      } else if (!snapshot.has(vip) && works(vip)) {
         // kube-vip adds it only when it starts, and would go on announcing it.
-        actions.add(new Log(vip.cidr() + " is missing on lo: adding it"));
-        actions.add(new Lend(vip.cidr(), FOR_EVER));
+        actions.add(new Log(vip.address().hostPrefix() + " is missing on lo: adding it"));
+        actions.add(new Lend(vip.address(), FOR_EVER));
       }
     }
     return actions;
   }
 
   /** Whether the interface has a carrier, and an address of the node itself. */
-  private static boolean isConnected(KeepalivedText active, List<Link> links, Vip vip) {
-    List<String> virtual = active.instances().stream().map(Vip::cidr).toList();
+  private static boolean isConnected(AgentConfig active, List<Link> links, Vip vip) {
+    List<IpPrefix> virtual = active.vips().stream().map(one -> one.address().hostPrefix()).toList();
     return links.stream()
         .filter(link -> link.name().equals(vip.nic()) && link.up())
         .anyMatch(link -> !virtual.containsAll(link.addresses()));
   }
 
-  private boolean works(KeepalivedText active, Vip vip) {
-    return working.contains(active.networks().getOrDefault(vip.address(), 0));
+  private boolean works(Vip vip) {
+    return working.contains(vip.network().orElse(0));
   }
 
   private boolean isSilent(NodeSnapshot snapshot, Vip vip) {
-    Integer network = snapshot.active().networks().get(vip.address());
-    long last =
-        network == null ? snapshot.millis() : answered.getOrDefault(network, snapshot.millis());
-    return snapshot.hasPassed(snapshot.active().graceMillis(), last);
+    long last = answered.getOrDefault(vip.network().orElse(0), snapshot.millis());
+    return vip.network().isPresent() && snapshot.hasPassed(snapshot.active().graceMillis(), last);
   }
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.watchdog;
 
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record LocalHealthChecks(Machine machine) {
     // The metrics say what an API server has answered. They take much longer than the status.
     String checks =
         status.filter(HttpResponses::hasUnusualCheck).isPresent()
-            ? machine.node().ask("127.0.0.1", port, CHECKS, PATIENCE)
+            ? machine.node().ask(Node.LOOPBACK, port, CHECKS, PATIENCE)
             : "";
     return HttpResponses.loadBalancer(status, checks);
   }
@@ -47,6 +48,6 @@ public record LocalHealthChecks(Machine machine) {
   }
 
   private String askKubeVip(int network, String path) {
-    return machine.node().ask("127.0.0.1", machine.slot().kubeVipPort(network), path, PATIENCE);
+    return machine.node().ask(Node.LOOPBACK, machine.slot().kubeVipPort(network), path, PATIENCE);
   }
 }

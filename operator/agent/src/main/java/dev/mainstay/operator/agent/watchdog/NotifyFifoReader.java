@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.watchdog;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.VrrpState;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;
@@ -48,7 +49,10 @@ public final class NotifyFifoReader {
     if (words.length < 3 || !words[0].equals("INSTANCE") || !STATES.contains(words[2])) {
       return;
     }
-    String address = words[1].replace("\"", "");
+    IpAddress.parse(words[1].replace("\"", "")).ifPresent(address -> remember(address, words));
+  }
+
+  private void remember(IpAddress address, String[] words) {
     VrrpState before = files.states().get(address);
     if (before != null && before.name().equals(words[2])) {
       return;

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +20,17 @@ public final class SourceLoss {
    */
   private static final int SETTLE_MILLIS = 2000;
 
-  private final Map<String, Long> lastMissing = new HashMap<>();
+  private final Map<IpAddress, Long> lastMissing = new HashMap<>();
 
   /**
    * For each IPv4 source address of the configuration, whether it counts as lost. That is also so
    * if it has moved to another interface, for example to a new bridge, because keepalived goes on
    * listening on the old one.
    */
-  public Map<String, Boolean> next(KeepalivedText active, List<Link> links, long millis) {
-    Map<String, Boolean> lost = new TreeMap<>();
-    for (Vrrp vrrp : active.vrrp()) {
-      if (!vrrp.ipv4() || vrrp.source().isEmpty()) {
+  public Map<IpAddress, Boolean> next(AgentConfig active, List<Link> links, long millis) {
+    Map<IpAddress, Boolean> lost = new TreeMap<>();
+    for (Vrrp vrrp : active.ipv4().vrrp()) {
+      if (!AgentConfig.hasSource(vrrp)) {
         continue;
       }
       if (links.stream().noneMatch(l -> l.name().equals(vrrp.nic()) && l.has(vrrp.source()))) {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.watchdog;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ public final class SourceWatch {
     }
   }
 
-  private void tell(String address, boolean lost) {
+  private void tell(IpAddress address, boolean lost) {
     try {
       if (machine.files().sourceLost(address, lost || excluded)) {
         String state = lost ? "gone" : excluded ? "not used while this node is excluded" : "back";

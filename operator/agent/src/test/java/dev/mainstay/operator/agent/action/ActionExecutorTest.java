@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.action;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action.Announce;
@@ -9,7 +11,6 @@ import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.Action.Settle;
 import dev.mainstay.operator.agent.action.AddressSelection.Copies;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.rules.Vip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands behind the agent's actions. */
 class ActionExecutorTest {
-  private static final Vip VIP = new Vip("192.0.2.100/32", "eth0");
-
   @TempDir private Path run;
   private final FakeNode node = new FakeNode();
   private ActionExecutor executor;
@@ -34,7 +33,7 @@ class ActionExecutorTest {
   @Test
   void addressIsAnnouncedThreeTimes() {
     // When
-    executor.carryOut(List.of(new Announce("192.0.2.100", "eth0")));
+    executor.carryOut(List.of(new Announce(ADDRESS, "eth0")));
 
     // Then
     assertThat(node.done).hasSize(3).containsOnly("arping -U -q -c 1 -I eth0 192.0.2.100");
@@ -44,7 +43,7 @@ class ActionExecutorTest {
   @Test
   void lentAddressHasLifetime() {
     // When
-    executor.carryOut(List.of(new Lend(VIP.cidr(), 3), new Return(VIP.cidr())));
+    executor.carryOut(List.of(new Lend(ADDRESS, 3), new Return(ADDRESS)));
 
     // Then
     assertThat(node.done)
@@ -56,7 +55,7 @@ class ActionExecutorTest {
   @Test
   void settledAddressLeavesLoopback() {
     // When
-    executor.carryOut(List.of(new Lend(VIP.cidr(), 60), new Settle(VIP)));
+    executor.carryOut(List.of(new Lend(ADDRESS, 60), new Settle(VIP)));
 
     // Then
     assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0");
@@ -68,7 +67,7 @@ class ActionExecutorTest {
     node.add("192.0.2.100/24", "eth1");
 
     // When
-    executor.carryOut(List.of(new Remove(new Copies("192.0.2.100", null), "a test wants it")));
+    executor.carryOut(List.of(new Remove(new Copies(ADDRESS, null), "a test wants it")));
 
     // Then
     assertThat(node.addresses()).isEmpty();

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.action;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.InterfaceAddress;
@@ -29,6 +29,7 @@ class AddressSelectionTest {
           eth1 | inet 192.0.2.77/32 scope global eth1:ms00       | false    | false | false
           lo   | inet 192.0.2.100/32 scope global lo             | false    | false | false
           eth0 | inet 192.0.2.11/24 brd 192.0.2.255 scope global eth0 | false | false | false
+          tun0 | inet 192.0.2.100 peer 192.0.2.1/32 scope global tun0 | false | true | true
           eth0 | inet6 2001:db8::11/64 scope global              | false    | false | false
           """)
   void selectsAddresses(String nic, String rest, boolean leftover, boolean copy, boolean stray) {
@@ -41,7 +42,21 @@ class AddressSelectionTest {
     assertThat(new AddressSelection.Leftovers(List.of(VIP), ":ms0").includes(held.getFirst()))
         .isEqualTo(leftover);
     assertThat(new AddressSelection.Copies(ADDRESS, VIP).includes(held.getFirst())).isEqualTo(copy);
-    assertThat(new AddressSelection.Strays(ADDRESS).includes(held.getFirst())).isEqualTo(stray);
+    assertThat(new AddressSelection.Copies(ADDRESS, null).includes(held.getFirst()))
+        .isEqualTo(stray);
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "inet 192.0.2.100/24, 192.0.2.100/24",
+    "inet 192.0.2.100 peer 192.0.2.1/32, 192.0.2.100",
+    "inet6 2001:db8::100/128, 2001:db8::100/128",
+    "inet6 ::ffff:192.0.2.100/96, ''"
+  })
+  void addressIsRemovedAsItWasPrinted(String printed, String removed) {
+    List<InterfaceAddress> held = InterfaceAddress.parse("2: eth0    " + printed + " scope global");
+
+    assertThat(held.stream().map(InterfaceAddress::text).findAny().orElse("")).isEqualTo(removed);
   }
 
   @ParameterizedTest
@@ -56,7 +71,7 @@ class AddressSelectionTest {
     InterfaceAddress held = InterfaceAddress.parse(line).getFirst();
 
     // Then
-    assertThat(new AddressSelection.Strays(ADDRESS).includes(held)).isTrue();
+    assertThat(new AddressSelection.Copies(ADDRESS, null).includes(held)).isTrue();
     assertThat(new AddressSelection.Leftovers(List.of(), ":ms0").includes(held)).isTrue();
   }
 }

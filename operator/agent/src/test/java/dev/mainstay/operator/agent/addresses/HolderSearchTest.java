@@ -3,7 +3,8 @@ package dev.mainstay.operator.agent.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class HolderSearchTest {
   }
 
   private static Vrrp vrrp(int priority, int interval) {
-    return new Vrrp(
-        "192.0.2.100", "eth0", "192.0.2.11", 51, priority, interval, List.of("192.0.2.12"));
+    return ConfigBuilder.vrrp(
+        "192.0.2.100", "eth0", priority, interval, "192.0.2.11", "192.0.2.12");
   }
 }

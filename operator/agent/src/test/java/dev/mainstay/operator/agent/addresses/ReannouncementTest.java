@@ -1,12 +1,15 @@
 package dev.mainstay.operator.agent.addresses;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.loadBalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Announce;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * hosts react.
  */
 class ReannouncementTest {
-  private static final String IPV6 = "# mainstay instance address=2001:db8::100/128 interface=eth0";
+  private static final ConfigBuilder BOTH =
+      keepalived(vrrp("2001:db8::100", "eth0", 254), vrrp("192.0.2.100", "eth0", 254));
 
   @ParameterizedTest(name = "{0} with {1} API servers, {2}: {3} announcements")
   @CsvSource({
@@ -41,7 +45,7 @@ class ReannouncementTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (String round : rounds.split(" ", -1)) {
-      SnapshotBuilder snapshot = at(0).line(IPV6).state(state);
+      SnapshotBuilder snapshot = at(0).with(BOTH).state(state);
       actions.addAll(
           reunion.next(
               (round.equals("silent")

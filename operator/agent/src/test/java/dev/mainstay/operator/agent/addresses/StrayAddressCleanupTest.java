@@ -1,12 +1,13 @@
 package dev.mainstay.operator.agent.addresses;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,28 +31,29 @@ class StrayAddressCleanupTest {
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 3000; millis += 1000) {
       actions.addAll(
-          strays.next(at(millis).state(state).has(nic, ADDRESS + "/24").observe(), fault));
+          strays.next(at(millis).state(state).has(nic, "192.0.2.100/24").observe(), fault));
     }
 
     // Then
     assertThat(actions).isEmpty();
-    assertThat(strays.next(at(3000).state(state).has(nic, ADDRESS + "/24").observe(), fault))
+    assertThat(strays.next(at(3000).state(state).has(nic, "192.0.2.100/24").observe(), fault))
         .isEqualTo(
             removed
                 ? List.of(
-                    new Remove(new AddressSelection.Strays(ADDRESS), "keepalived does not hold it"))
+                    new Remove(
+                        new AddressSelection.Copies(ADDRESS, null), "keepalived does not hold it"))
                 : List.of());
   }
 
   @Test
   void addressThatIsAddedAgainGetsNewThreeSeconds() {
     // Given
-    strays.next(at(0).state("BACKUP").has("eth0", ADDRESS + "/24").observe(), "");
+    strays.next(at(0).state("BACKUP").has("eth0", "192.0.2.100/24").observe(), "");
     strays.next(at(2000).state("BACKUP").observe(), "");
 
     // When
     List<Action> actions =
-        strays.next(at(3000).state("BACKUP").has("eth0", ADDRESS + "/24").observe(), "");
+        strays.next(at(3000).state("BACKUP").has("eth0", "192.0.2.100/24").observe(), "");
 
     // Then
     assertThat(actions).isEmpty();
@@ -60,25 +62,17 @@ class StrayAddressCleanupTest {
   /** Somebody may have added it, because keepalived does not hold it without a load balancer. */
   @Test
   void singleNodeKeepsAddress() {
-    // Given
-    String alone =
-        """
-        # mainstay endpoint=main node=cp-1 generation=1
-        # mainstay instance address=192.0.2.100/32 interface=eth0
-        vrrp_instance 192.0.2.100 {
-            unicast_src_ip 192.0.2.11
-            unicast_peer {
-                127.0.0.1 min_ttl 255
-            }
-        }
-        """;
-
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
       actions.addAll(
           strays.next(
-              at(millis).text(alone).state("FAULT").has("eth0", ADDRESS + "/24").observe(), ""));
+              at(millis)
+                  .with(ConfigBuilder.singleNode())
+                  .state("FAULT")
+                  .has("eth0", "192.0.2.100/24")
+                  .observe(),
+              ""));
     }
 
     // Then

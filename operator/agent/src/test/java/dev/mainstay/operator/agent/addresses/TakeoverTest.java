@@ -1,13 +1,14 @@
 package dev.mainstay.operator.agent.addresses;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Announce;
 import dev.mainstay.operator.agent.action.Action.Lend;
-import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import java.util.ArrayList;
@@ -18,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** For how long a node answers for an address before its keepalived takes it over. */
 class TakeoverTest {
-  private static final String CIDR = ADDRESS + "/32";
-  private static final Lend LENT = new Lend(CIDR, 3);
+  private static final Lend LENT = new Lend(ADDRESS, 3);
 
   private final Takeover takeover = new Takeover();
 
@@ -32,7 +32,7 @@ class TakeoverTest {
     assertThat(changes(takeover.begin(taking("BACKUP"))))
         .containsExactly(LENT, new Announce(ADDRESS, "eth0"));
     assertThat(takeover.next(taking("BACKUP"), "")).containsExactly(LENT);
-    assertThat(changes(takeover.next(taking("MASTER"), ""))).containsExactly(new Return(CIDR));
+    assertThat(changes(takeover.next(taking("MASTER"), ""))).containsExactly(new Return(ADDRESS));
     assertThat(takeover.next(taking("MASTER"), "")).isEmpty();
   }
 
@@ -86,13 +86,6 @@ class TakeoverTest {
   }
 
   private static NodeSnapshot taking(String state) {
-    return at(0)
-        .line("# mainstay take address=192.0.2.100/32 interface=eth0")
-        .state(state)
-        .observe();
-  }
-
-  private static List<Action> changes(List<Action> actions) {
-    return actions.stream().filter(action -> !(action instanceof Log)).toList();
+    return at(0).with(keepalived().taking()).state(state).observe();
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.backends;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.FakeNode;
@@ -8,7 +9,6 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,10 +47,7 @@ class BackendWatchTest {
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
     Machine machine = node.machine(folder);
-    machine
-        .files()
-        .propose(Files.readString(Path.of("../golden/keepalived/three-nodes/cp-1.conf")));
-    machine.files().accept();
+    keepalived().activate(folder);
     held = new HeldAddresses(machine);
     watch = new BackendWatch(machine, held, new FakeNetwork(), new Balancers(), Runnable::run);
   }

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.agent.backends;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +33,7 @@ class ExclusionWatchTest {
 
   @BeforeEach
   void start(@TempDir Path run) throws IOException {
-    Files.writeString(
-        run.resolve("keepalived.conf"), "# mainstay endpoint=main node=cp-1 generation=1\n");
+    keepalived().activate(run);
     Machine machine = node.machine(run);
     source = new ExclusionSource(machine, 9430, balancers::backends);
     watch = new ExclusionWatch(machine, balancers, selfExcluded::set);

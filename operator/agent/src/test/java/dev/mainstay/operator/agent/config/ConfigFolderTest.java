@@ -1,8 +1,10 @@
 package dev.mainstay.operator.agent.config;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the agent concludes from the configurations of all nodes. */
 class ConfigFolderTest {
-  private static final Vip VIP = new Vip("192.0.2.100/32", "eth0");
-
   @TempDir private Path vip;
   private ConfigFolder folder;
 
@@ -24,15 +24,13 @@ class ConfigFolderTest {
     folder = new ConfigFolder(vip, "cp-1");
   }
 
-  @ParameterizedTest(name = "text of {0}, ''{1}'': {2}")
-  @CsvSource({"cp-2, '', true", "cp-1, '', false", "cp-2, # mainstay await port=2112, false"})
+  @ParameterizedTest(name = "text of {0}, waiting {1}: {2}")
+  @CsvSource({"cp-2, false, true", "cp-1, false, false", "cp-2, true, false"})
   void addressIsServedElsewhereIfAnotherNodeWasToldToManageIt(
-      String node, String line, boolean elsewhere) throws IOException {
+      String node, boolean waits, boolean elsewhere) throws IOException {
     // Given
-    Files.writeString(
-        vip.resolve(node + ".conf"),
-        "# mainstay endpoint=main node=%s generation=1\n%s\n".formatted(node, line)
-            + "# mainstay instance address=192.0.2.100/32 interface=eth0\n");
+    ConfigBuilder config = keepalived().of(node, 1);
+    Files.writeString(vip.resolve(node + ".conf"), (waits ? config.awaiting(2112) : config).text());
 
     // Then
     assertThat(folder.servedElsewhere(VIP)).isEqualTo(elsewhere);

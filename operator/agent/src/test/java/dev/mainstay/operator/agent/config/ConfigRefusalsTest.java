@@ -1,9 +1,12 @@
 package dev.mainstay.operator.agent.config;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,30 +15,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Why a keepalived.conf is not used. */
 class ConfigRefusalsTest {
   private static final List<Link> LINKS =
-      List.of(new Link("eth0", true, false, null, List.of("192.0.2.11/24")));
+      List.of(new Link("eth0", true, false, null, prefixes("192.0.2.11/24")));
 
   /** A new machine with the name of an old node must not run the configuration of the old node. */
   @ParameterizedTest(name = "{0}, {1}: {2}")
   @CsvSource({
-    "# mainstay endpoint=main node=cp-1 generation=1, 192.0.2.11, ''",
-    "# mainstay endpoint=main node=cp-1 generation=1, 192.0.2.99,"
-        + " 192.0.2.99 is no address of this node",
-    "# mainstay endpoint=main node=cp-2 generation=1, 192.0.2.11,"
-        + " first line does not name node cp-1",
-    "# mainstay endpoint=main node=cp-10 generation=1, 192.0.2.11,"
-        + " first line does not name node cp-1",
-    "vrrp_instance a {, 192.0.2.11, first line does not name node cp-1",
-    "'', 192.0.2.11, first line does not name node cp-1"
+    "cp-1, 192.0.2.11, ''",
+    "cp-1, 192.0.2.99, 192.0.2.99 is no address of this node",
+    "cp-2, 192.0.2.11, first line does not name node cp-1",
+    "cp-10, 192.0.2.11, first line does not name node cp-1"
   })
-  void textOfAnotherMachineIsRefused(String first, String source, String refusal) {
+  void textOfAnotherMachineIsRefused(String node, String source, String refusal) {
     // Given
-    String text = first + "\nvrrp_instance 192.0.2.100 {\n    unicast_src_ip " + source + "\n}\n";
+    AgentConfig config =
+        keepalived(vrrp("192.0.2.100", "eth0", 254, 100, source)).of(node, 1).config();
 
     // When
-    String said = ConfigRefusals.foreign(KeepalivedText.parse(text), "cp-1", LINKS).orElse("");
+    String said = ConfigRefusals.foreign(config, "cp-1", LINKS).orElse("");
 
     // Then
     assertThat(said).isEqualTo(refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"vrrp_instance a {", "''"})
+  void textWithAnotherFirstLineIsRefused(String first) {
+    assertThat(
+            ConfigRefusals.foreign(
+                AgentConfig.parse(first + "\n" + keepalived().text()), "cp-1", LINKS))
+        .contains("first line does not name node cp-1");
   }
 
   @ParameterizedTest(name = "{0} and {1}: {2}")
@@ -46,20 +54,14 @@ class ConfigRefusalsTest {
   })
   void oneOwnAddressIsEnoughWithTwoNetworks(String first, String second, String refusal) {
     // Given
-    String text =
-        """
-        # mainstay endpoint=main node=cp-1 generation=1
-        vrrp_instance 192.0.2.100 {
-            unicast_src_ip %s
-        }
-        vrrp_instance 198.51.100.100 {
-            unicast_src_ip %s
-        }
-        """
-            .formatted(first, second);
+    AgentConfig config =
+        keepalived(
+                vrrp("192.0.2.100", "eth0", 254, 100, first),
+                vrrp("198.51.100.100", "eth1", 254, 100, second))
+            .config();
 
     // When
-    String said = ConfigRefusals.foreign(KeepalivedText.parse(text), "cp-1", LINKS).orElse("");
+    String said = ConfigRefusals.foreign(config, "cp-1", LINKS).orElse("");
 
     // Then
     assertThat(said).isEqualTo(refusal);

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.agent.config;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static dev.mainstay.operator.agent.node.SnapshotBuilder.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Lend;
-import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Settle;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
@@ -33,12 +33,12 @@ class DepartureTest {
     String file = removed.replace(' ', '\n').replace('_', ' ');
 
     // When
-    NodeSnapshot snapshot = at(0).state(state).has(VIP.nic(), VIP.cidr()).observe();
+    NodeSnapshot snapshot = at(0).state(state).has(VIP.nic(), "192.0.2.100/32").observe();
     var departure = Departure.of(snapshot, List.of(), file);
 
     // Then
     assertThat(changes(departure.before()))
-        .isEqualTo(kept ? List.of(new Lend(VIP.cidr(), 60)) : List.of());
+        .isEqualTo(kept ? List.of(new Lend(ADDRESS, 60)) : List.of());
     assertThat(changes(departure.after(":ms0")))
         .isEqualTo(kept ? List.of(REMOVAL, new Settle(VIP)) : List.of(REMOVAL));
   }
@@ -50,7 +50,7 @@ class DepartureTest {
     NodeSnapshot snapshot = at(0).state("MASTER").observe();
 
     // When
-    var departure = Departure.of(snapshot, List.of(), "true\nkeep " + VIP.cidr());
+    var departure = Departure.of(snapshot, List.of(), "true\nkeep 192.0.2.100/32");
 
     // Then
     assertThat(changes(departure.before())).isEmpty();
@@ -63,9 +63,5 @@ class DepartureTest {
 
     // Then
     assertThat(departure.after(":ms0")).isEmpty();
-  }
-
-  private static List<Action> changes(List<Action> actions) {
-    return actions.stream().filter(action -> !(action instanceof Log)).toList();
   }
 }

@@ -1,11 +1,11 @@
 package dev.mainstay.operator.agent.handover;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.action.ActionExecutor;
-import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,35 +16,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** keepalived waits until another program has given the virtual IP up. */
 class HandoverToKeepalivedTest {
-  private static final String TEXT =
-      """
-      # mainstay endpoint=main node=cp-1 generation=1
-      # mainstay await port=2112
-      # mainstay instance address=192.0.2.100/32 interface=eth0
-      vrrp_instance 192.0.2.100 {
-          interface eth0
-          virtual_router_id 51
-          priority 254
-          advert_int 0.10
-          unicast_src_ip 192.0.2.11
-          unicast_peer {
-              192.0.2.12 min_ttl 255
-          }
-      }
-      """;
-
   @TempDir private Path run;
   private final FakeNode node = new FakeNode();
   private HandoverToKeepalived wait;
 
   @BeforeEach
   void setUp() throws IOException {
-    Machine machine = node.machine(run);
-    wait =
-        new HandoverToKeepalived(
-            machine, new HolderCheck(machine, () -> {}), new ActionExecutor(machine));
-    node.neighbours.put("192.0.2.12", List.of("02:00:00:00:00:12"));
-    Files.writeString(run.resolve("keepalived.conf"), TEXT);
+    wait = new HandoverToKeepalived(node.machine(run));
+    node.neighbours.put(ip("192.0.2.12"), List.of("02:00:00:00:00:12"));
+    keepalived().awaiting(2112).activate(run);
     Files.writeString(run.resolve("awaits"), "");
   }
 
@@ -78,7 +58,7 @@ class HandoverToKeepalivedTest {
   @Test
   void addressStaysWhileAnotherMachineAnswersForIt() {
     // Given
-    node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:99"));
+    node.neighbours.put(ip("192.0.2.100"), List.of("02:00:00:00:00:99"));
 
     // Then
     assertStaysWaiting();
@@ -97,11 +77,9 @@ class HandoverToKeepalivedTest {
   @Test
   void secondNetworkOnWhichNobodyAnswersDoesNotKeepKeepalivedWaiting() throws IOException {
     // Given
-    String second =
-        TEXT.substring(TEXT.indexOf("vrrp_instance"))
-            .replace("192.0.2.", "198.51.100.")
-            .replace("eth0", "eth1");
-    Files.writeString(run.resolve("keepalived.conf"), TEXT + second);
+    keepalived(vrrp("192.0.2.100", "eth0", 254), vrrp("198.51.100.100", "eth1", 254))
+        .awaiting(2112)
+        .activate(run);
 
     // Then
     assertThat(wait.observe()).isFalse();
@@ -111,7 +89,7 @@ class HandoverToKeepalivedTest {
   @Test
   void keepalivedStartsAsBackupWhenAnotherNodeSpeaksVrrp() {
     // Given
-    node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:12"));
+    node.neighbours.put(ip("192.0.2.100"), List.of("02:00:00:00:00:12"));
     node.outputs.put("nft list table", "packets 5 bytes 200");
 
     // Then

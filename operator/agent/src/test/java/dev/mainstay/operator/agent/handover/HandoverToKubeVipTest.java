@@ -1,11 +1,10 @@
 package dev.mainstay.operator.agent.handover;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.action.ActionExecutor;
-import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,29 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The last holder answers for a virtual IP between the end of keepalived and kube-vip. */
 class HandoverToKubeVipTest {
-  private static final String INSTANCE =
-      """
-      # mainstay endpoint=main node=cp-1 generation=1
-      # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
-      """;
-
-  private static final String KEEP =
-      INSTANCE + "# mainstay keep address=192.0.2.100/32 interface=eth0 source=192.0.2.11\n";
-
   @TempDir private Path run;
   private final FakeNode node = new FakeNode();
   private HandoverToKubeVip keep;
 
   @BeforeEach
   void setUp() throws IOException {
-    keep = start();
-    Files.writeString(run.resolve("keepalived.conf"), KEEP);
-  }
-
-  private HandoverToKubeVip start() throws IOException {
-    Machine machine = node.machine(run);
-    return new HandoverToKubeVip(
-        machine, new HolderCheck(machine, () -> {}), new ActionExecutor(machine));
+    keep = new HandoverToKubeVip(node.machine(run));
+    kubeVip("192.0.2.100", "eth0").keeping().activate(run);
   }
 
   @Test
@@ -62,7 +46,7 @@ class HandoverToKubeVipTest {
     assertAnswers();
 
     // When
-    node.neighbours.put("192.0.2.100", List.of("02:00:00:00:00:12"));
+    node.neighbours.put(ip("192.0.2.100"), List.of("02:00:00:00:00:12"));
 
     // Then
     assertStopped();
@@ -87,7 +71,7 @@ class HandoverToKubeVipTest {
     assertAnswers();
 
     // When
-    Files.writeString(run.resolve("keepalived.conf"), INSTANCE);
+    kubeVip("192.0.2.100", "eth0").activate(run);
 
     // Then
     assertStopped();
@@ -99,7 +83,7 @@ class HandoverToKubeVipTest {
     assertAnswers();
 
     // When
-    keep = start();
+    keep = new HandoverToKubeVip(node.machine(run));
 
     // Then
     assertAnswers();
@@ -109,10 +93,10 @@ class HandoverToKubeVipTest {
   void itStopsIfTheOperatorSaidSoWhileTheAgentWasDead() throws IOException {
     // Given
     assertAnswers();
-    Files.writeString(run.resolve("keepalived.conf"), INSTANCE);
+    kubeVip("192.0.2.100", "eth0").activate(run);
 
     // When
-    keep = start();
+    keep = new HandoverToKubeVip(node.machine(run));
 
     // Then
     assertStopped();

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.handover;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
@@ -11,12 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** keepalived ends when the node changes to kube-vip. */
 class KeepalivedShutdownTest {
-  private static final String KUBE_VIP =
-      """
-      # mainstay endpoint=main node=cp-1 generation=8
-      # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
-      """;
-
   private final KeepalivedShutdown retirement = new KeepalivedShutdown();
 
   @Test
@@ -52,6 +47,10 @@ class KeepalivedShutdownTest {
 
   private List<Action> next(long millis, String processes) {
     return retirement.next(
-        SnapshotBuilder.at(millis).text(KUBE_VIP).processes(processes).observe(), ":ms0");
+        SnapshotBuilder.at(millis)
+            .with(kubeVip("192.0.2.100", "eth0"))
+            .processes(processes)
+            .observe(),
+        ":ms0");
   }
 }

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +38,7 @@ public final class FakeNode implements Node, Time {
   public final Map<Long, Character> processes = new TreeMap<>();
 
   /** Hardware addresses that answer ARP, by IP address. */
-  public final Map<String, List<String>> neighbours = new TreeMap<>();
+  public final Map<IpAddress, List<String>> neighbours = new TreeMap<>();
 
   /** Programs that accept connections, as {@code host:port}. */
   public final Set<String> listening = new TreeSet<>();
@@ -55,8 +57,8 @@ public final class FakeNode implements Node, Time {
   private long millis;
 
   public FakeNode() {
-    held.add(new InterfaceAddress("lo", "127.0.0.1/8", ""));
-    held.add(new InterfaceAddress("eth0", "192.0.2.11/24", ""));
+    add("127.0.0.1/8", "lo");
+    add("192.0.2.11/24", "eth0");
   }
 
   public Machine machine(Path run) throws IOException {
@@ -65,12 +67,16 @@ public final class FakeNode implements Node, Time {
 
   /** Adds an address, as people do by hand. */
   public void add(String cidr, String nic) {
-    held.add(new InterfaceAddress(nic, cidr, ""));
+    add(IpPrefix.of(cidr), nic, "");
+  }
+
+  private void add(IpPrefix prefix, String nic, String label) {
+    held.add(new InterfaceAddress(nic, prefix.address(), prefix, label));
   }
 
   /** Addresses besides the node's own ones, each with its interface. */
   public List<String> addresses() {
-    return held.stream().skip(2).map(h -> h.cidr() + " " + h.nic()).toList();
+    return held.stream().skip(2).map(h -> h.text() + " " + h.nic()).toList();
   }
 
   @Override
@@ -101,10 +107,10 @@ public final class FakeNode implements Node, Time {
   private boolean change(List<String> command) {
     String cidr = command.get(3);
     String nic = command.get(5);
-    boolean known = held.removeIf(h -> h.cidr().equals(cidr) && h.nic().equals(nic));
+    boolean known = held.removeIf(h -> h.text().equals(cidr) && h.nic().equals(nic));
     if (!command.get(2).equals("del")) {
       String label = command.contains("label") ? command.getLast() : "";
-      held.add(new InterfaceAddress(nic, cidr, label));
+      add(IpPrefix.of(cidr), nic, label);
       return true;
     }
     return known;
@@ -115,7 +121,7 @@ public final class FakeNode implements Node, Time {
     for (InterfaceAddress h : held) {
       text.append(
           "1: %s    inet %s scope global %s\\       valid_lft forever preferred_lft forever%n"
-              .formatted(h.nic(), h.cidr(), h.label().isEmpty() ? h.nic() : h.label()));
+              .formatted(h.nic(), h.text(), h.label().isEmpty() ? h.nic() : h.label()));
     }
     return text.toString();
   }
@@ -146,8 +152,8 @@ public final class FakeNode implements Node, Time {
 
   @Override
   public List<Link> links() {
-    Map<String, List<String>> byNic = new TreeMap<>();
-    held.forEach(h -> byNic.computeIfAbsent(h.nic(), nic -> new ArrayList<>()).add(h.cidr()));
+    Map<String, List<IpPrefix>> byNic = new TreeMap<>();
+    held.forEach(h -> byNic.computeIfAbsent(h.nic(), nic -> new ArrayList<>()).add(h.prefix()));
     return Link.withoutCopies(
         byNic.entrySet().stream()
             .map(
@@ -157,26 +163,27 @@ public final class FakeNode implements Node, Time {
   }
 
   @Override
-  public Map<String, List<String>> neighbours(String nic, String source, List<String> addresses) {
+  public Map<IpAddress, List<String>> neighbours(
+      String nic, IpAddress source, List<IpAddress> addresses) {
     asked++;
     return neighbours;
   }
 
   @Override
-  public String ask(String host, int port, String path, Duration patience) {
+  public String ask(IpAddress host, int port, String path, Duration patience) {
     return answers.getOrDefault(host + ":" + port + path.replaceFirst("\\?.*", ""), "");
   }
 
   @Override
   public Optional<String> page(int port, String path, Duration patience) {
-    String answer = ask("127.0.0.1", port, path, patience);
+    String answer = ask(LOOPBACK, port, path, patience);
     return answer.contains(" 200 ")
         ? Optional.of(answer.substring(answer.indexOf("\r\n\r\n") + 4))
         : Optional.empty();
   }
 
   @Override
-  public boolean listens(String host, int port) {
+  public boolean listens(IpAddress host, int port) {
     return listening.contains(host + ":" + port);
   }
 

@@ -2,14 +2,18 @@ package dev.mainstay.operator.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -57,7 +61,20 @@ class LocalNodeTest {
     assertThat(node.links())
         .filteredOn(Link::loopback)
         .singleElement()
-        .matches(link -> link.addresses().getFirst().equals("127.0.0.1/8"));
+        .matches(link -> link.addresses().getFirst().equals(IpPrefix.of("127.0.0.1/8")));
+  }
+
+  /** The JDK lists a mapped address of an interface as one of IPv6. */
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "20010db8000000000000000000000011, 2001:db8::11/24",
+    "fe800000000000000000000000000011,",
+    "00000000000000000000ffffc000020b,"
+  })
+  void linkLocalAndMappedAddressesAreLeftOut(String bytes, String listed) throws IOException {
+    InetAddress ip = Inet6Address.getByAddress(null, HexFormat.of().parseHex(bytes), 0);
+
+    assertThat(Links.prefix(ip, 24)).isEqualTo(Optional.ofNullable(listed).map(IpPrefix::of));
   }
 
   @ParameterizedTest(name = "''{0}'' and then {1}: ''{2}''")
@@ -68,8 +85,8 @@ class LocalNodeTest {
       Thread.ofVirtual().start(() -> answer(server, answer, then.equals("end")));
 
       // Then
-      assertThat(node.ask("127.0.0.1", server.getLocalPort(), "/", PATIENCE)).isEqualTo(read);
-      assertThat(node.listens("127.0.0.1", server.getLocalPort())).isTrue();
+      assertThat(node.ask(Node.LOOPBACK, server.getLocalPort(), "/", PATIENCE)).isEqualTo(read);
+      assertThat(node.listens(Node.LOOPBACK, server.getLocalPort())).isTrue();
     }
   }
 
@@ -95,7 +112,7 @@ class LocalNodeTest {
       long start = System.nanoTime();
 
       // Then
-      assertThat(node.ask("127.0.0.1", server.getLocalPort(), "/", PATIENCE)).isEmpty();
+      assertThat(node.ask(Node.LOOPBACK, server.getLocalPort(), "/", PATIENCE)).isEmpty();
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
     }
   }

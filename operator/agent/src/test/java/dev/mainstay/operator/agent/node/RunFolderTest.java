@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.node;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -58,23 +60,23 @@ class RunFolderTest {
   void newStateIsRecordedWhileFolderIsFull() throws IOException {
     // Given
     assumeTrue(Files.exists(FULL), "this system has no " + FULL);
-    files.remember("192.0.2.100", BACKUP);
+    files.remember(ADDRESS, BACKUP);
     Files.createSymbolicLink(run.resolve("vrrp.new"), FULL);
 
     // When
-    files.remember("192.0.2.100", STOP);
+    files.remember(ADDRESS, STOP);
 
     // Then
-    assertThat(files.states()).containsEntry("192.0.2.100", STOP);
+    assertThat(files.states()).containsEntry(ADDRESS, STOP);
   }
 
   @Test
   void changesOfSourceAddressAreNewsOnlyOnce() throws IOException {
-    assertThat(files.sourceLost("192.0.2.11", false)).isFalse();
+    assertThat(files.sourceLost(ip("192.0.2.11"), false)).isFalse();
     assertThat(run.resolve("source-192.0.2.11")).hasContent("0\n");
-    assertThat(files.sourceLost("192.0.2.11", true)).isTrue();
-    assertThat(files.sourceLost("192.0.2.11", true)).isFalse();
+    assertThat(files.sourceLost(ip("192.0.2.11"), true)).isTrue();
+    assertThat(files.sourceLost(ip("192.0.2.11"), true)).isFalse();
     assertThat(run.resolve("source-192.0.2.11")).hasContent("1\n");
-    assertThat(files.sourceLost("192.0.2.11", false)).isTrue();
+    assertThat(files.sourceLost(ip("192.0.2.11"), false)).isTrue();
   }
 }

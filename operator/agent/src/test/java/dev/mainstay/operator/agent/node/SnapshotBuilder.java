@@ -1,8 +1,11 @@
 package dev.mainstay.operator.agent.node;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
+
+import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,30 +17,10 @@ import java.util.TreeMap;
  * and both load balancers answer.
  */
 public final class SnapshotBuilder {
-  public static final String ADDRESS = "192.0.2.100";
-  public static final Vip VIP = new Vip(ADDRESS + "/32", "eth0");
-
-  public static final String TEXT =
-      """
-      # mainstay endpoint=main node=cp-1 generation=7
-      # mainstay takeover seconds=0.6
-      # mainstay instance address=192.0.2.100/32 interface=eth0
-      vrrp_instance 192.0.2.100 {
-          interface eth0
-          virtual_router_id 51
-          priority 254
-          advert_int 0.10
-          unicast_src_ip 192.0.2.11
-          unicast_peer {
-              192.0.2.12 min_ttl 255
-          }
-      }
-      """;
-
   private long millis;
-  private String text = TEXT;
+  private AgentConfig active = keepalived().config();
   private boolean waiting;
-  private final Map<String, VrrpState> states = new TreeMap<>();
+  private final Map<IpAddress, VrrpState> states = new TreeMap<>();
   private Task parent = new Task(10, 'S');
   private Task vrrp = new Task(11, 'S');
   private boolean answered;
@@ -45,8 +28,8 @@ public final class SnapshotBuilder {
   private final List<Link> links =
       new ArrayList<>(
           List.of(
-              new Link("lo", true, true, null, List.of("127.0.0.1/8")),
-              new Link("eth0", true, false, null, List.of("192.0.2.11/24"))));
+              new Link("lo", true, true, null, prefixes("127.0.0.1/8")),
+              new Link("eth0", true, false, null, prefixes("192.0.2.11/24"))));
   private Map<String, LoadBalancer> loadBalancers = Map.of("a", loadBalancer(true, 3));
 
   public static SnapshotBuilder at(long millis) {
@@ -59,14 +42,18 @@ public final class SnapshotBuilder {
     return new LoadBalancer(healthy, backends, "", null, Map.of(), List.of());
   }
 
-  public SnapshotBuilder text(String lines) {
-    text = lines;
+  /** The actions without the lines for the log. */
+  public static List<Action> changes(List<Action> actions) {
+    return actions.stream().filter(action -> !(action instanceof Action.Log)).toList();
+  }
+
+  public SnapshotBuilder with(ConfigBuilder config) {
+    active = config.config();
     return this;
   }
 
-  /** Adds a line behind the first one. */
-  public SnapshotBuilder line(String line) {
-    text = text.replaceFirst("\n", "\n" + line + "\n");
+  public SnapshotBuilder unconfigured() {
+    active = AgentConfig.NONE;
     return this;
   }
 
@@ -76,7 +63,10 @@ public final class SnapshotBuilder {
   }
 
   public SnapshotBuilder state(String state) {
-    states.put(ADDRESS, new VrrpState(state, "2026-01-01T00:00:00.000Z"));
+    active
+        .vips()
+        .forEach(
+            vip -> states.put(vip.address(), new VrrpState(state, "2026-01-01T00:00:00.000Z")));
     return this;
   }
 
@@ -98,7 +88,7 @@ public final class SnapshotBuilder {
   }
 
   public SnapshotBuilder has(String nic, String cidr) {
-    links.add(new Link(nic, true, nic.equals("lo"), null, List.of(cidr)));
+    links.add(new Link(nic, true, nic.equals("lo"), null, prefixes(cidr)));
     return this;
   }
 
@@ -113,7 +103,7 @@ public final class SnapshotBuilder {
   public NodeSnapshot observe() {
     return new NodeSnapshot(
         millis,
-        KeepalivedText.parse(text),
+        active,
         waiting,
         states,
         new Keepalived(parent, vrrp, answered, room),

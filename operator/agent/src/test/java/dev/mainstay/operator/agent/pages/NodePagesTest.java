@@ -1,9 +1,10 @@
 package dev.mainstay.operator.agent.pages;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.pages.NodePages.Content;
-import java.net.InetAddress;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,7 @@ class NodePagesTest {
           () -> "own\n",
           () -> Page.text(200, "a\n"),
           () -> Page.text(503, "this load balancer does not answer\n"),
-          asking ->
-              Optional.of("list\n").filter(list -> asking.getHostAddress().equals("192.0.2.12")));
+          asking -> Optional.of("list\n").filter(list -> asking.equals(ip("192.0.2.12"))));
 
   @ParameterizedTest(name = "{0}: here {1}, from elsewhere {2}, with token {3}")
   @CsvSource({
@@ -99,9 +99,7 @@ class NodePagesTest {
     String authorization = "Node unknown " + (digest < 0 ? "" : DIGESTS.get(digest));
 
     // When
-    Page page =
-        pages.answer(
-            new Request("GET", "/clients", authorization, false), InetAddress.ofLiteral(source));
+    Page page = pages.answer(new Request("GET", "/clients", authorization, false), ip(source));
 
     // Then
     assertThat(page.code()).isEqualTo(code);
@@ -109,7 +107,7 @@ class NodePagesTest {
   }
 
   private String answer(String path, String authorization, boolean local) {
-    InetAddress source = InetAddress.ofLiteral(local ? "127.0.0.1" : "192.0.2.50");
+    IpAddress source = ip(local ? "127.0.0.1" : "192.0.2.50");
     Page page = pages.answer(new Request("GET", path, authorization, false), source);
     return page.code() + " " + page.body().strip();
   }

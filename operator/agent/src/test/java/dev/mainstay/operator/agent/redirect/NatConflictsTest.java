@@ -1,16 +1,19 @@
 package dev.mainstay.operator.agent.redirect;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
-import dev.mainstay.operator.agent.rules.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules of other programs that take connections to port 6443 before ours does. */
 class NatConflictsTest {
-  private static final List<Vip> VIPS = List.of(new Vip("172.30.0.100/32", "eth0"));
+  private static final List<Vip> VIPS =
+      List.of(new Vip(ip("172.30.0.100"), "eth0", OptionalInt.empty()));
 
   @ParameterizedTest
   @CsvSource(

@@ -1,10 +1,11 @@
 package dev.mainstay.operator.agent.redirect;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.addresses.VrrpCounters;
-import dev.mainstay.operator.agent.rules.Vip;
-import dev.mainstay.operator.agent.rules.Vrrp;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.testing.Golden;
 import java.io.IOException;
@@ -13,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Texts for nftables. Cases: {@code src/test/resources/golden/nftables}. */
 class RedirectTableTest {
-  private static final Vrrp VRRP =
-      new Vrrp("192.0.2.100", "eth0", "192.0.2.11", 51, 254, 100, List.of("192.0.2.12"));
+  private static final Vrrp VRRP = vrrp("192.0.2.100", "eth0", 254);
 
   private final RedirectTable table = new RedirectTable(new PortSlot(1));
 
@@ -32,10 +32,7 @@ class RedirectTableTest {
   /** One line is one transaction, so the entry is never missing. */
   @Test
   void entriesAreReplacedInOneLine() {
-    assertThat(
-            table.fill(
-                List.of(new Vip("192.0.2.100/32", "eth0"), new Vip("2001:db8::1/128", "eth0")),
-                6443))
+    assertThat(table.fill(List.of(VIP), 6443))
         .isEqualTo(
             "flush set ip mainstay_1 redirected;"
                 + " add element ip mainstay_1 redirected { 192.0.2.100 . 6443 };");

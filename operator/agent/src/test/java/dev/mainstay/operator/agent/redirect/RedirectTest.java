@@ -1,18 +1,17 @@
 package dev.mainstay.operator.agent.redirect;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Keepalived;
-import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,18 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connections to the API servers' port of a virtual IP reach the load balancers. */
 class RedirectTest {
-  private static final String TEXT =
-      """
-      # mainstay endpoint=main node=cp-1 generation=1
-      # mainstay redirect port=6443
-      # mainstay instance address=192.0.2.100/32 interface=eth0
-      vrrp_instance 192.0.2.100 {
-          unicast_src_ip 192.0.2.11
-          unicast_peer {
-              192.0.2.12 min_ttl 255
-          }
-      }
-      """;
+  private static final ConfigBuilder CONFIG = keepalived().redirecting();
   private static final String OK = "HTTP/1.1 200 OK\r\n\r\n3\n";
   private static final String API =
       "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
@@ -86,13 +74,13 @@ class RedirectTest {
   @Test
   void changeIsWrittenAtOnce() {
     // Given
-    redirect.next(observe(TEXT, true, false));
-    redirect.next(observe(TEXT, false, false));
+    redirect.next(working());
+    redirect.next(observe(CONFIG, false, false));
     node.done.clear();
 
     // When
-    redirect.next(observe(TEXT, true, false));
-    redirect.next(observe(TEXT.replace(".100", ".101"), true, false));
+    redirect.next(working());
+    redirect.next(observe(keepalived(vrrp("192.0.2.101", "eth0", 254)).redirecting(), true, false));
 
     // Then
     assertThat(node.done)
@@ -113,7 +101,7 @@ class RedirectTest {
   @Test
   void nothingIsRedirectedWithoutNeed() {
     // When
-    redirect.next(observe(TEXT.replace("redirect", "other"), true, false));
+    redirect.next(observe(keepalived(), true, false));
 
     // Then
     assertThat(node.done).containsExactly("nft flush set ip mainstay_0 redirected");
@@ -124,7 +112,7 @@ class RedirectTest {
   @CsvSource({"2112, false", "0, true"})
   void waitingKeepalivedRedirectsOnlyForOwnKubeVip(int port, boolean redirects) {
     // When
-    redirect.next(observe(TEXT + "# mainstay await port=" + port + "\n", true, true));
+    redirect.next(observe(keepalived().redirecting().awaiting(port), true, true));
 
     // Then
     assertThat(node.done.getFirst().contains("add element")).isEqualTo(redirects);
@@ -138,8 +126,8 @@ class RedirectTest {
         "nft -f -", "Error: Could not process rule: Operation not permitted\ntable ip\n  ^^");
 
     // When
-    redirect.next(observe(TEXT, true, false));
-    redirect.next(observe(TEXT, true, false));
+    redirect.next(working());
+    redirect.next(working());
 
     // Then
     assertThat(redirect.problem())
@@ -154,17 +142,17 @@ class RedirectTest {
     node.outputs.put("nft list chain inet other pre", "tcp dport 6443 dnat to 10.0.0.9");
 
     // When
-    redirect.next(observe(TEXT, true, false));
+    redirect.next(working());
 
     // Then
     assertThat(redirect.problem())
         .isEqualTo("chain pre of the nftables table inet other comes first and sends it elsewhere");
 
     node.outputs.clear();
-    redirect.next(observe(TEXT, true, false));
+    redirect.next(working());
     assertThat(redirect.problem()).as("searched only every 30 s").isNotEmpty();
     node.sleep(30_000);
-    redirect.next(observe(TEXT, true, false));
+    redirect.next(working());
     assertThat(redirect.problem()).isEmpty();
   }
 
@@ -186,39 +174,40 @@ class RedirectTest {
     }
 
     // Then
-    assertThat(redirect.standsIn(observe(TEXT, here, false))).isEqualTo(standsIn);
+    assertThat(redirect.standsIn(observe(CONFIG, here, false))).isEqualTo(standsIn);
   }
 
   @Test
   void apiServerStandsInWhileTheFirstNetworkIsDead() {
     // Given
-    String dead = "vrrp_instance 198.51.100.100 {\n    unicast_src_ip 198.51.100.11\n}\n";
+    var two = keepalived(vrrp("198.51.100.100", "eth1", 254), vrrp("192.0.2.100", "eth0", 254));
     node.answers.put("192.0.2.11:6443/", API);
 
     // Then
-    String text = TEXT.replace("vrrp_instance", dead + "vrrp_instance");
-    assertThat(redirect.standsIn(observe(text, false, false))).isTrue();
+
+    assertThat(redirect.standsIn(observe(two.redirecting(), false, false))).isTrue();
   }
 
   private void rounds(int count, boolean balanced) {
     for (int round = 0; round < count; round++) {
-      redirect.next(observe(TEXT, balanced, false));
+      redirect.next(observe(CONFIG, balanced, false));
       node.sleep(1000);
     }
+  }
+
+  private NodeSnapshot working() {
+    return observe(CONFIG, true, false);
   }
 
   private List<String> transactions() {
     return node.done.stream().filter(line -> !line.startsWith("nft list")).toList();
   }
 
-  private NodeSnapshot observe(String text, boolean balanced, boolean waiting) {
-    return new NodeSnapshot(
-        node.millis(),
-        KeepalivedText.parse(text),
-        waiting,
-        Map.of(),
-        new Keepalived(Task.NONE, Task.NONE, false, true),
-        node.links(),
-        Map.of("a", new LoadBalancer(balanced, 3, "", null, Map.of(), List.of())));
+  private NodeSnapshot observe(ConfigBuilder config, boolean balanced, boolean waiting) {
+    SnapshotBuilder now =
+        SnapshotBuilder.at(node.millis())
+            .with(config)
+            .loadBalancers(SnapshotBuilder.loadBalancer(balanced, 3));
+    return (waiting ? now.waiting() : now).observe();
   }
 }

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.report;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ArpWatchTest {
-  private static final String VIP = "192.0.2.100";
   private static final String OWN = "02:00:00:00:00:11";
   private static final String OWN_SECOND = "02:00:00:00:01:11";
   private static final String OTHER = "02:00:00:00:00:12";
@@ -49,7 +48,8 @@ class ArpWatchTest {
       network.answering =
           Map.of('x', List.of(OTHER), 's', List.of(OWN_SECOND))
               .getOrDefault(replies.charAt(second), List.of());
-      List<String> machines = watch.next(report("eth0", true), second * 1000L).get(ip(VIP));
+      List<String> machines =
+          watch.next(report("eth0", true), ADDRESS::equals, second * 1000L).get(ADDRESS);
       seen.append(machines.equals(List.of(OTHER)) ? "x" : machines.isEmpty() ? "." : "?");
     }
 
@@ -61,7 +61,7 @@ class ArpWatchTest {
   @CsvSource({"eth0, false", "lo, true"})
   void onlyAHolderOnEthernetAsks(String nic, boolean present) {
     // When
-    Map<IpAddress, List<String>> found = watch.next(report(nic, present), 0);
+    Map<IpAddress, List<String>> found = watch.next(report(nic, present), ADDRESS::equals, 0);
 
     // Then
     assertThat(found).isEmpty();
@@ -72,7 +72,7 @@ class ArpWatchTest {
   void manyRoundsSendTwoProbesASecondAtMost() {
     // When
     for (int millis = 0; millis < 1000; millis += 10) {
-      var _ = watch.next(report("eth0", true), millis);
+      var _ = watch.next(report("eth0", true), ADDRESS::equals, millis);
     }
 
     // Then
@@ -83,10 +83,10 @@ class ArpWatchTest {
   void nodeThatCannotAskClaimsNothingAndSaysSoOnce() {
     // Given
     network.permitted = false;
-    var _ = watch.next(report("eth0", true), 0);
+    var _ = watch.next(report("eth0", true), ADDRESS::equals, 0);
 
     // When
-    Map<IpAddress, List<String>> found = watch.next(report("eth0", true), 1000);
+    Map<IpAddress, List<String>> found = watch.next(report("eth0", true), ADDRESS::equals, 1000);
 
     // Then
     assertThat(found).isEmpty();
@@ -96,7 +96,7 @@ class ArpWatchTest {
   private static NodeReport report(String nic, boolean present) {
     return new NodeReport(
         "cp-1",
-        List.of(new NodeReport.Vrrp(ip(VIP), nic, present ? "MASTER" : "BACKUP", null, present)),
+        List.of(new NodeReport.Vrrp(ADDRESS, nic, present ? "MASTER" : "BACKUP", null, present)),
         null,
         Map.of(),
         List.of(new NodeReport.Nic("eth0", OWN, prefixes("192.0.2.11/24"))),
@@ -112,7 +112,7 @@ class ArpWatchTest {
     int probes;
 
     @Override
-    public void probe(String nic, String mac, String address) throws IOException {
+    public void probe(String nic, String mac, IpAddress address) throws IOException {
       if (!permitted) {
         throw new IOException("not permitted");
       }

@@ -1,14 +1,14 @@
 package dev.mainstay.operator.agent.report;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
-import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -28,10 +28,10 @@ class ReportBuilderTest {
   @Test
   void reportsStateOfEachVirtualIp() {
     // When
-    NodeReport told = next(at(0).state("MASTER").has("eth0", ADDRESS + "/32"), "", "now");
+    NodeReport told = next(at(0).state("MASTER").has("eth0", "192.0.2.100/32"), "", "now");
 
     // Then
-    assertThat(told.vrrp()).containsExactly(new Vrrp(ip(ADDRESS), "eth0", "MASTER", SINCE, true));
+    assertThat(told.vrrp()).containsExactly(new Vrrp(ADDRESS, "eth0", "MASTER", SINCE, true));
     assertThat(told.config()).isNotNull();
     assertThat(told.config().generation()).isEqualTo(7);
   }
@@ -39,7 +39,7 @@ class ReportBuilderTest {
   @Test
   void keepalivedThatHasNotReportedYetIsInitializing() {
     assertThat(next(at(0), "", "now").vrrp())
-        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "INIT", "now", false));
+        .containsExactly(new Vrrp(ADDRESS, "eth0", "INIT", "now", false));
   }
 
   /** A keepalived that was killed cannot report it. */
@@ -48,11 +48,11 @@ class ReportBuilderTest {
     next(at(0).state("MASTER"), KeepalivedWatchdog.NOT_RUNNING, "first");
 
     assertThat(next(at(1).state("MASTER"), KeepalivedWatchdog.NOT_RUNNING, "second").vrrp())
-        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "STOP", "first", false));
+        .containsExactly(new Vrrp(ADDRESS, "eth0", "STOP", "first", false));
     assertThat(next(at(2).state("STOP"), KeepalivedWatchdog.NOT_RUNNING, "third").vrrp())
-        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "STOP", SINCE, false));
+        .containsExactly(new Vrrp(ADDRESS, "eth0", "STOP", SINCE, false));
     assertThat(next(at(3).state("BACKUP"), "", "fourth").vrrp())
-        .containsExactly(new Vrrp(ip(ADDRESS), "eth0", "BACKUP", SINCE, false));
+        .containsExactly(new Vrrp(ADDRESS, "eth0", "BACKUP", SINCE, false));
   }
 
   @ParameterizedTest(name = "interface ''{0}'': ''{1}''")
@@ -61,7 +61,7 @@ class ReportBuilderTest {
     // When
     List<Nic> nics =
         ReportBuilder.interfaces(
-            List.of(new Link(name, true, false, "02:0", List.of("192.0.2.1/24"))));
+            List.of(new Link(name, true, false, "02:0", prefixes("192.0.2.1/24"))));
 
     // Then
     assertThat(nics).containsExactly(new Nic(reported, "02:0", prefixes("192.0.2.1/24")));
@@ -72,9 +72,9 @@ class ReportBuilderTest {
     assertThat(
             ReportBuilder.interfaces(
                 List.of(
-                    new Link("lo", true, true, null, List.of("127.0.0.1/8")),
-                    new Link("down", false, false, null, List.of("192.0.2.1/24")),
-                    new Link("empty", true, false, null, List.of()))))
+                    new Link("lo", true, true, null, prefixes("127.0.0.1/8")),
+                    new Link("down", false, false, null, prefixes("192.0.2.1/24")),
+                    new Link("empty", true, false, null, prefixes()))))
         .isEmpty();
     assertThat(
             ReportBuilder.interfaces(
@@ -82,7 +82,11 @@ class ReportBuilderTest {
                     .mapToObj(
                         i ->
                             new Link(
-                                "e" + i, true, false, null, Collections.nCopies(5, "192.0.2.1/24")))
+                                "e" + i,
+                                true,
+                                false,
+                                null,
+                                Collections.nCopies(5, IpPrefix.of("192.0.2.1/24"))))
                     .toList()))
         .satisfies(
             nics ->

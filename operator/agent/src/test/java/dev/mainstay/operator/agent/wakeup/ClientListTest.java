@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -23,7 +25,7 @@ class ClientListTest {
             .mapToObj(
                 i ->
                     new ClientList(
-                        "192.0.2." + i,
+                        ip("192.0.2." + i),
                         random.nextBoolean(),
                         Clients.of(random.longs(random.nextInt(20)))))
             .toList();
@@ -52,10 +54,16 @@ class ClientListTest {
   }
 
   @Test
+  void lineWithoutAddressIsLeftOut() {
+    assertThat(ClientList.parse("mainstay-clients 1\nother held \n192.0.2.100 held \nend\n"))
+        .contains(List.of(new ClientList(ADDRESS, true, Clients.NONE)));
+  }
+
+  @Test
   void listAboveTheLimitIsRefused() {
     Clients many = Clients.of(LongStream.rangeClosed(0, ClientList.LIMIT));
 
-    String page = ClientList.format(List.of(new ClientList("192.0.2.100", true, many)));
+    String page = ClientList.format(List.of(new ClientList(ADDRESS, true, many)));
 
     assertThat(ClientList.parse(page)).isEmpty();
   }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +50,7 @@ final class FakeTcp implements Tcp {
   }
 
   @Override
-  public Sender sender(InetAddress source) {
+  public Sender sender(IpAddress source) {
     return new Sender() {
       @Override
       public void send(TcpSegment segment, int port, InetSocketAddress to) throws IOException {
@@ -60,7 +61,7 @@ final class FakeTcp implements Tcp {
             new Sent(
                 millis.getAsLong(),
                 segment,
-                source.getHostAddress() + ":" + port,
+                source.withPort(port),
                 to.getAddress().getHostAddress() + ":" + to.getPort()));
       }
 

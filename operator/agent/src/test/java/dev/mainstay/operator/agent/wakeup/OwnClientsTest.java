@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.agent.wakeup.SimulatedNode.KEEPALIVED;
 import static dev.mainstay.operator.agent.wakeup.SimulatedNode.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +88,7 @@ class OwnClientsTest {
     ClientList list = list(holder);
 
     // Then
-    assertThat(list).isEqualTo(new ClientList(VIP, true, Clients.NONE));
+    assertThat(list).isEqualTo(new ClientList(ADDRESS, true, Clients.NONE));
     assertThat(holder.node.log).singleElement().asString().contains("tcp_diag");
   }
 

@@ -1,11 +1,12 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,17 +49,17 @@ final class SimulatedNode {
     own = new OwnClients(machine, tcp, held);
     PeerPages pages =
         (source, peer, digests) -> {
-          asked.add(peer);
+          asked.add(peer.toString());
           return cluster.stream()
-              .filter(other -> other.alive && other.address.equals(peer))
+              .filter(other -> other.alive && other.address.equals(peer.toString()))
               .findFirst()
-              .flatMap(other -> other.page(source));
+              .flatMap(other -> other.page(source.toString()));
         };
     wakeUp = new WakeUp(machine, tcp, held, own, pages, () -> {});
   }
 
   Optional<String> page(String asking) {
-    return own.page(InetAddress.ofLiteral(asking)).map(wire);
+    return own.page(ip(asking)).map(wire);
   }
 
   /** On lo as the agent lends it, and elsewhere as keepalived adds it. */

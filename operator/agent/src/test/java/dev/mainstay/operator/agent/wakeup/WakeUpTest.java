@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.agent.wakeup.SimulatedNode.VIP;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -54,7 +55,7 @@ class WakeUpTest {
             "2700 SYN_ACK 192.0.2.100:6443 > " + CLIENT,
             "3300 SYN_ACK 192.0.2.100:6443 > " + CLIENT,
             "5100 ACK 192.0.2.100:6443 > " + CLIENT);
-    assertThat(second.wakeUp.woken()).containsExactly(entry(VIP, 1));
+    assertThat(second.wakeUp.woken()).containsExactly(entry(ADDRESS, 1));
     assertThat(third.tcp.sent).isEmpty();
   }
 
@@ -87,7 +88,7 @@ class WakeUpTest {
     // Then
     assertThat(second.tcp.sent.getFirst().millis()).isEqualTo(2100);
     assertThat(second.tcp.sent).map(Sent::from).contains(VIP + ":6443", VIP + ":9440");
-    assertThat(second.wakeUp.woken()).containsExactly(entry(VIP, 1));
+    assertThat(second.wakeUp.woken()).containsExactly(entry(ADDRESS, 1));
   }
 
   @Test
@@ -106,7 +107,7 @@ class WakeUpTest {
     // Then
     assertThat(duringSplit).isEmpty();
     assertThat(first.tcp.sent).map(Sent::to).hasSize(4).containsOnly("192.0.2.51:40000");
-    assertThat(first.wakeUp.woken()).containsExactly(entry(VIP, 0));
+    assertThat(first.wakeUp.woken()).containsExactly(entry(ADDRESS, 0));
   }
 
   @Test
@@ -185,7 +186,7 @@ class WakeUpTest {
 
     // Then
     assertThat(second.tcp.sent).isEmpty();
-    assertThat(second.wakeUp.woken()).containsExactly(entry(VIP, 0));
+    assertThat(second.wakeUp.woken()).containsExactly(entry(ADDRESS, 0));
   }
 
   @ParameterizedTest
@@ -227,7 +228,7 @@ class WakeUpTest {
     assertThat(firstRound.getLast().millis()).isLessThan(2000 + 3000);
     assertThat(second.tcp.sent.stream().collect(groupingBy(s -> s.millis() / 1000, counting())))
         .allSatisfy((at, count) -> assertThat(count).isLessThanOrEqualTo(2000));
-    assertThat(second.wakeUp.woken()).containsExactly(entry(VIP, 5000));
+    assertThat(second.wakeUp.woken()).containsExactly(entry(ADDRESS, 5000));
   }
 
   @Test
@@ -241,7 +242,7 @@ class WakeUpTest {
     failOver(first, second, 5000);
 
     // Then
-    assertThat(second.wakeUp.woken()).containsExactly(entry(VIP, 0));
+    assertThat(second.wakeUp.woken()).containsExactly(entry(ADDRESS, 0));
     assertThat(second.wakeUp.errors()).isEqualTo(4);
     assertThat(second.node.log).singleElement().asString().contains("not permitted", "INVALID");
   }

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +11,7 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Signal;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,17 +121,17 @@ class KeepalivedWatchdogTest {
   @Test
   void slowProfileGivesOtherNodesMoreTime() {
     // Given
-    String relaxed = SnapshotBuilder.TEXT.replace("seconds=0.6", "seconds=6.0");
+    ConfigBuilder relaxed = keepalived().takeover(6000);
 
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 6000; millis += 1000) {
-      actions.addAll(guard.next(at(millis).text(relaxed).processes("--").observe()));
+      actions.addAll(guard.next(at(millis).with(relaxed).processes("--").observe()));
     }
 
     // Then
     assertThat(actions).isEmpty();
-    assertThat(guard.next(at(6000).text(relaxed).processes("--").observe())).hasSize(1);
+    assertThat(guard.next(at(6000).with(relaxed).processes("--").observe())).hasSize(1);
   }
 
   @ParameterizedTest
@@ -152,13 +155,11 @@ class KeepalivedWatchdogTest {
   /** Nobody else could serve the address. */
   @Test
   void singleNodeKeepsItsAddress() {
-    // Given
-    String alone = SnapshotBuilder.TEXT.replace("192.0.2.12 min_ttl", "127.0.0.1 min_ttl");
-
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
-      actions.addAll(guard.next(at(millis).text(alone).processes("--").observe()));
+      actions.addAll(
+          guard.next(at(millis).with(ConfigBuilder.singleNode()).processes("--").observe()));
     }
 
     // Then
@@ -169,11 +170,11 @@ class KeepalivedWatchdogTest {
   @Test
   void keepalivedThatTookAddressFromAnotherProgramIsGuardedToo() {
     // Given
-    guard.next(at(0).line("# mainstay await port=2112").processes("ZZ").observe());
+    guard.next(at(0).with(keepalived().awaiting(2112)).processes("ZZ").observe());
 
     // When
     List<Action> actions =
-        guard.next(at(1000).line("# mainstay await port=2112").processes("ZZ").observe());
+        guard.next(at(1000).with(keepalived().awaiting(2112)).processes("ZZ").observe());
 
     // Then
     assertThat(actions).containsExactly(removal("keepalived is not running"));
@@ -185,7 +186,7 @@ class KeepalivedWatchdogTest {
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 5000; millis += 1000) {
       // When
-      SnapshotBuilder snapshot = at(millis).line("# mainstay await port=2112").processes("--");
+      SnapshotBuilder snapshot = at(millis).with(keepalived().awaiting(2112)).processes("--");
       actions.addAll(guard.next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
     }
 
@@ -194,6 +195,6 @@ class KeepalivedWatchdogTest {
   }
 
   private static Remove removal(String reason) {
-    return new Remove(new Leftovers(List.of(SnapshotBuilder.VIP), ":ms0"), reason);
+    return new Remove(new Leftovers(List.of(VIP), ":ms0"), reason);
   }
 }

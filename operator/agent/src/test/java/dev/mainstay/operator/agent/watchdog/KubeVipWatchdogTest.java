@@ -1,18 +1,19 @@
 package dev.mainstay.operator.agent.watchdog;
 
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.ADDRESS;
-import static dev.mainstay.operator.agent.node.SnapshotBuilder.VIP;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
-import dev.mainstay.operator.agent.rules.Vip;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,19 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the agent finds out what kube-vip does, and what it does about a dead one. */
 class KubeVipWatchdogTest {
-  private static final String TEXT =
-      """
-      # mainstay endpoint=main node=cp-1 generation=7
-      # mainstay takeover seconds=23.8
-      # mainstay instance address=192.0.2.100/32 interface=eth0 network=0
-      """;
-
-  private static final String ROUTED =
-      """
-      # mainstay endpoint=main node=cp-1 generation=7
-      # mainstay takeover seconds=9.0
-      # mainstay instance address=203.0.113.5/32 interface=lo network=0
-      """;
+  private static final ConfigBuilder BY_ARP = kubeVip("192.0.2.100", "eth0");
+  private static final ConfigBuilder ROUTED = kubeVip("203.0.113.5", "lo");
 
   private final KubeVipWatchdog watch = new KubeVipWatchdog();
 
@@ -62,10 +52,10 @@ class KubeVipWatchdogTest {
   })
   void nodeWithoutTheNetworkIsInFault(String nic, boolean up, String addresses, String state) {
     // Given
-    var link = new Link(nic, up, false, null, List.of(addresses.split(" ", -1)));
+    var link = new Link(nic, up, false, null, prefixes(addresses.split(" ", -1)));
 
     // When
-    watch.observe(KeepalivedText.parse(TEXT), List.of(link), 0, n -> true, Optional::empty, "now");
+    watch.observe(BY_ARP.config(), List.of(link), 0, n -> true, Optional::empty, "now");
 
     // Then
     assertThat(watch.states().get(ADDRESS).name()).isEqualTo(state);
@@ -81,7 +71,9 @@ class KubeVipWatchdogTest {
     assertThat(watch.next(observe(24_000, true, false), ":ms0")).isEmpty();
     assertThat(watch.next(observe(25_000, true, false), ":ms0"))
         .containsExactly(
-            new Remove(new Leftovers(List.of(VIP), ":ms0"), "kube-vip does not answer any more"));
+            new Remove(
+                new Leftovers(BY_ARP.config().vips(), ":ms0"),
+                "kube-vip does not answer any more"));
   }
 
   @Test
@@ -112,7 +104,7 @@ class KubeVipWatchdogTest {
     announce(snapshot, 0, withheld);
 
     // Then
-    assertThat(watch.states().get("203.0.113.5").name()).isEqualTo(state);
+    assertThat(watch.states().get(ip("203.0.113.5")).name()).isEqualTo(state);
   }
 
   /** kube-vip leaves them behind. */
@@ -124,14 +116,14 @@ class KubeVipWatchdogTest {
     assertThat(watch.next(before, ":ms0")).isEmpty();
 
     // When
-    NodeSnapshot after = routed(true, ROUTED.replace("203.0.113.5", "203.0.113.6"));
+    NodeSnapshot after = routed(true, kubeVip("203.0.113.6", "lo"));
     announce(after, 1000, "");
 
     // Then
     assertThat(watch.next(after, ":ms0"))
         .contains(
             new Remove(
-                new Leftovers(List.of(new Vip("203.0.113.5/32", "lo")), ":ms0"),
+                new Leftovers(ROUTED.config().vips(), ":ms0"),
                 "spec.virtualIPs does not have it any more"));
   }
 
@@ -146,7 +138,7 @@ class KubeVipWatchdogTest {
 
     // Then
     assertThat(watch.next(snapshot, ":ms0"))
-        .contains(new Action.Lend("203.0.113.5/32", Integer.MAX_VALUE));
+        .contains(new Action.Lend(ip("203.0.113.5"), Integer.MAX_VALUE));
   }
 
   private void announce(NodeSnapshot snapshot, long millis, String withheld) {
@@ -159,14 +151,14 @@ class KubeVipWatchdogTest {
         "now");
   }
 
-  private static NodeSnapshot routed(boolean here, String text) {
-    SnapshotBuilder builder = at(0).text(text);
+  private static NodeSnapshot routed(boolean here, ConfigBuilder config) {
+    SnapshotBuilder builder = at(0).with(config);
     return (here ? builder.has("lo", "203.0.113.5/32") : builder).observe();
   }
 
   private NodeSnapshot observe(long millis, boolean here, boolean answers) {
-    SnapshotBuilder builder = at(millis).text(TEXT);
-    NodeSnapshot snapshot = (here ? builder.has("eth0", VIP.cidr()) : builder).observe();
+    SnapshotBuilder builder = at(millis).with(BY_ARP);
+    NodeSnapshot snapshot = (here ? builder.has("eth0", "192.0.2.100/32") : builder).observe();
     watch.observe(
         snapshot.active(), snapshot.links(), millis, n -> answers, Optional::empty, "at " + millis);
     return snapshot;

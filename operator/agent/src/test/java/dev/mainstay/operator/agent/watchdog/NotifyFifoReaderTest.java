@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.FakeNode;
@@ -46,12 +47,12 @@ class NotifyFifoReaderTest {
     reader.event("INSTANCE \"192.0.2.100\" MASTER 170");
     reader.event("INSTANCE \"192.0.2.100\" MASTER_RX_LOWER_PRI 170");
     reader.event("GROUP \"192.0.2.100\" FAULT 170");
+    reader.event("INSTANCE \"other\" FAULT 170");
     reader.event("rubbish");
 
     // Then
-    assertThat(machine.files().states().get("192.0.2.100").name()).isEqualTo("MASTER");
-    assertThat(machine.files().states().get("192.0.2.100").since())
-        .isEqualTo("2026-01-01T00:00:00.005Z");
+    assertThat(machine.files().states().get(ADDRESS).name()).isEqualTo("MASTER");
+    assertThat(machine.files().states().get(ADDRESS).since()).isEqualTo("2026-01-01T00:00:00.005Z");
     assertThat(node.log)
         .containsExactly(
             "192.0.2.100 is now BACKUP (priority 170)", "192.0.2.100 is now MASTER (priority 170)");

@@ -1,17 +1,19 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.node.SnapshotBuilder;
-import dev.mainstay.operator.agent.rules.KeepalivedText;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When keepalived is told that the node has lost the address from which it speaks VRRP. */
 class SourceLossTest {
-  private static final KeepalivedText ACTIVE = KeepalivedText.parse(SnapshotBuilder.TEXT);
+  private static final AgentConfig ACTIVE = keepalived().config();
   private static final List<Link> WHOLE = on("eth0", "192.0.2.11/24");
 
   private final SourceLoss loss = new SourceLoss();
@@ -36,10 +38,10 @@ class SourceLossTest {
   }
 
   private boolean lost(List<Link> links, long millis) {
-    return loss.next(ACTIVE, links, millis).get("192.0.2.11");
+    return loss.next(ACTIVE, links, millis).get(ip("192.0.2.11"));
   }
 
   private static List<Link> on(String nic, String... addresses) {
-    return List.of(new Link(nic, true, false, null, List.of(addresses)));
+    return List.of(new Link(nic, true, false, null, prefixes(addresses)));
   }
 }

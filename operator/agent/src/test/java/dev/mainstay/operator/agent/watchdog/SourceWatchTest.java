@@ -1,10 +1,10 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.FakeNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,9 +19,7 @@ class SourceWatchTest {
   @BeforeEach
   void setUp() throws IOException {
     watch = new SourceWatch(node.machine(run));
-    Files.writeString(
-        run.resolve("keepalived.conf"),
-        "vrrp_instance 192.0.2.100 {\n    interface eth0\n    unicast_src_ip 192.0.2.11\n}\n");
+    keepalived().activate(run);
     watch.observe(node.links());
   }
 

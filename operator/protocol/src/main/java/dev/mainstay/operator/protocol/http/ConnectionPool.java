@@ -1,7 +1,7 @@
 package dev.mainstay.operator.protocol.http;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class ConnectionPool {
   private static final Duration KEPT = Duration.ofSeconds(5);
 
   private final LongSupplier nanos;
-  private final @Nullable InetAddress source;
+  private final @Nullable IpAddress source;
   private final Map<InetSocketAddress, Idle> idle = new ConcurrentHashMap<>();
 
   /** {@code nanos}: monotonic nanoseconds. */
@@ -32,7 +32,7 @@ public final class ConnectionPool {
   }
 
   /** {@code source}: own address of all connections; null leaves the choice to the kernel. */
-  public ConnectionPool(LongSupplier nanos, @Nullable InetAddress source) {
+  public ConnectionPool(LongSupplier nanos, @Nullable IpAddress source) {
     this.nanos = nanos;
     this.source = source;
   }

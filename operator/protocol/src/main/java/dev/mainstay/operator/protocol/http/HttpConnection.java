@@ -1,8 +1,8 @@
 package dev.mainstay.operator.protocol.http;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -37,12 +37,12 @@ public final class HttpConnection implements AutoCloseable {
    * @param end time on {@code nanos} until which the server must accept the connection
    */
   public HttpConnection(
-      InetSocketAddress server, @Nullable InetAddress source, LongSupplier nanos, long end)
+      InetSocketAddress server, @Nullable IpAddress source, LongSupplier nanos, long end)
       throws IOException {
     this.nanos = nanos;
     try {
       if (source != null) {
-        socket.bind(new InetSocketAddress(source, 0));
+        socket.bind(source.socket(0));
       }
       socket.connect(server, millisUntil(end));
     } catch (IOException e) {
