@@ -46,7 +46,7 @@ public final class Agent {
   private final Machine machine;
   private final ConfigFolder source;
   private final HostFiles host;
-  private final LocalHealthChecks programs;
+  private final LocalHealthChecks healthChecks;
   private final ActionExecutor executor;
   private final SourceWatch sources;
   private final HandoverToKeepalived wait;
@@ -55,11 +55,11 @@ public final class Agent {
   private final Redirect redirect;
   private final Takeover takeover = new Takeover();
   private final Adoption adoption = new Adoption();
-  private final KeepalivedWatchdog guard;
+  private final KeepalivedWatchdog watchdog;
   private final StrayAddressCleanup strays = new StrayAddressCleanup();
-  private final KeepalivedShutdown retirement = new KeepalivedShutdown();
+  private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
   private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
-  private final Reannouncement reunion = new Reannouncement();
+  private final Reannouncement reannouncement = new Reannouncement();
   private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
   private String kubelet = "";
@@ -83,14 +83,14 @@ public final class Agent {
     this.source = source;
     this.host = host;
     this.sources = sources;
-    this.programs = new LocalHealthChecks(machine);
+    this.healthChecks = new LocalHealthChecks(machine);
     this.executor = new ActionExecutor(machine);
     this.wait = new HandoverToKeepalived(machine);
     this.keep = new HandoverToKubeVip(machine);
     this.configuration =
         new ConfigLoader(machine, source, this::observe, adoption, takeover, this::guard);
     this.redirect = new Redirect(machine, this::watchKeepalived);
-    this.guard = new KeepalivedWatchdog(machine.label());
+    this.watchdog = new KeepalivedWatchdog(machine.label());
     this.report = new ReportBuilder(source.node());
     adoption.resume(observe());
   }
@@ -98,21 +98,21 @@ public final class Agent {
   /** Everything that is done once a second, and whenever something changes. */
   public Findings round() {
     part(this::configure);
-    part(() -> loadBalancers = programs.loadBalancers());
+    part(() -> loadBalancers = healthChecks.loadBalancers());
     part(this::watchKubeVip);
     part(keep::observe); // before keepalived gives the addresses up
-    NodeSnapshot snapshot =
-        observe(); // one for all rules, because it takes a sixth of the agent's CPU time
+    // One for all rules, because it takes a sixth of the agent's CPU time.
+    NodeSnapshot snapshot = observe();
     vrrp = snapshot.keepalived().vrrp();
-    part(() -> executor.carryOut(retirement.next(snapshot, machine.label())));
-    part(() -> executor.carryOut(guard.next(snapshot)));
+    part(() -> executor.carryOut(shutdown.next(snapshot, machine.label())));
+    part(() -> executor.carryOut(watchdog.next(snapshot)));
     part(() -> executor.carryOut(kubeVip.next(snapshot, machine.label())));
     part(() -> sources.observe(snapshot.links()));
     part(() -> lend(snapshot));
     part(() -> redirect.next(snapshot));
     part(() -> standIn(redirect.standsIn(snapshot)));
-    part(() -> executor.carryOut(strays.next(snapshot, guard.fault())));
-    part(() -> executor.carryOut(reunion.next(snapshot, guard.fault())));
+    part(() -> executor.carryOut(strays.next(snapshot, watchdog.fault())));
+    part(() -> executor.carryOut(reannouncement.next(snapshot, watchdog.fault())));
     return new Findings(report(snapshot), snapshot.backends(), host.acceptedTokens());
   }
 
@@ -126,7 +126,7 @@ public final class Agent {
   }
 
   public boolean isKeepalivedFine() {
-    return guard.fault().isEmpty();
+    return watchdog.fault().isEmpty();
   }
 
   /**
@@ -136,7 +136,7 @@ public final class Agent {
   public void watchKeepalived() {
     boolean ended =
         vrrp.runs() && !new Task(vrrp.pid(), machine.node().processState(vrrp.pid())).runs();
-    if (ended || !guard.fault().isEmpty()) {
+    if (ended || !watchdog.fault().isEmpty()) {
       guard();
     }
   }
@@ -147,7 +147,7 @@ public final class Agent {
           () -> {
             NodeSnapshot snapshot = observe();
             vrrp = snapshot.keepalived().vrrp();
-            executor.carryOut(guard.next(snapshot));
+            executor.carryOut(watchdog.next(snapshot));
           });
     }
   }
@@ -159,7 +159,7 @@ public final class Agent {
           active,
           machine.node().links(),
           machine.time().millis(),
-          programs::kubeVipAnswers,
+          healthChecks::kubeVipAnswers,
           this::withheld,
           machine.time().now());
     }
@@ -170,7 +170,7 @@ public final class Agent {
     try {
       step.run();
     } catch (RuntimeException e) {
-      machine.log().accept("a step of this round failed: " + e);
+      machine.log("a step of this round failed: " + e);
     }
   }
 
@@ -185,7 +185,7 @@ public final class Agent {
   }
 
   private void lend(NodeSnapshot snapshot) {
-    executor.carryOut(takeover.next(snapshot, guard.fault()));
+    executor.carryOut(takeover.next(snapshot, watchdog.fault()));
     executor.carryOut(adoption.next(snapshot, source::servedElsewhere));
   }
 
@@ -208,7 +208,7 @@ public final class Agent {
     if (loadBalancers.values().stream().noneMatch(HttpResponses::allowsRoute)) {
       return Optional.of("FAULT");
     }
-    return programs.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");
+    return healthChecks.hasBgpSession() ? Optional.empty() : Optional.of("NO_BGP_SESSION");
   }
 
   private NodeSnapshot observe() {
@@ -228,12 +228,12 @@ public final class Agent {
       return;
     }
     if (may) {
-      machine.log().accept("no node has a load balancer that works: the API server stands in");
+      machine.log("no node has a load balancer that works: the API server stands in");
     }
     try {
       machine.files().standIn(may);
     } catch (IOException e) {
-      machine.log().accept("keepalived's check cannot be told: " + e.getMessage());
+      machine.log("keepalived's check cannot be told: " + e.getMessage());
     }
   }
 
@@ -250,7 +250,7 @@ public final class Agent {
     return report.next(
         snapshot,
         new ReportBuilder.Facts(
-            guard.fault(),
+            watchdog.fault(),
             configuration.refused(),
             redirect.problem(),
             listening,

@@ -73,10 +73,21 @@ class AgentTest {
     node.processes.put(11L, 'S');
   }
 
-  private void hold() throws IOException {
+  /** The first configuration comes into force, and keepalived starts with it. */
+  private void begin(String state) throws IOException {
     tell("cp-1", 1);
     rounds(1);
-    keepalived("MASTER");
+    keepalived(state);
+  }
+
+  private void removeEndpoint() throws IOException {
+    Files.writeString(vip.resolve("removed"), "true\nkeep 192.0.2.100/32");
+    Files.delete(vip.resolve("cp-1.conf"));
+    rounds(4);
+  }
+
+  private void hold() throws IOException {
+    begin("MASTER");
     node.add("192.0.2.100/32", "eth0");
   }
 
@@ -107,9 +118,7 @@ class AgentTest {
   @Test
   void runningKeepalivedReloadsNewConfiguration() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("BACKUP");
+    begin("BACKUP");
 
     // When
     tell("cp-1", 2);
@@ -123,9 +132,7 @@ class AgentTest {
   @Test
   void keepalivedThatStartedWithOlderConfigurationReloads() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("BACKUP");
+    begin("BACKUP");
     node.processes.clear();
     tell("cp-1", 2);
     rounds(1);
@@ -244,9 +251,7 @@ class AgentTest {
   void restartedAgentStillAnswersForAddressThatWasAddedByHand() throws IOException {
     // Given
     node.add("192.0.2.100/24", "eth0");
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("BACKUP");
+    begin("BACKUP");
     node.done.clear();
 
     // When
@@ -266,14 +271,10 @@ class AgentTest {
   void addressThatWasAddedByHandSurvivesRemoval() throws IOException {
     // Given
     node.add("192.0.2.100/24", "eth0");
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("BACKUP");
+    begin("BACKUP");
 
     // When
-    Files.writeString(vip.resolve("removed"), "true\nkeep 192.0.2.100/32");
-    Files.delete(vip.resolve("cp-1.conf"));
-    rounds(4);
+    removeEndpoint();
 
     // Then
     assertThat(node.addresses())
@@ -318,9 +319,7 @@ class AgentTest {
   @Test
   void emptyFolderDoesNotEndKeepalived() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
+    begin("MASTER");
 
     // When
     Files.delete(vip.resolve("cp-1.conf"));
@@ -356,9 +355,7 @@ class AgentTest {
     hold();
 
     // When
-    Files.writeString(vip.resolve("removed"), "true\nkeep 192.0.2.100/32");
-    Files.delete(vip.resolve("cp-1.conf"));
-    rounds(4);
+    removeEndpoint();
 
     // Then
     assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0");
@@ -367,9 +364,7 @@ class AgentTest {
   @Test
   void restartedAgentGoesOnWithTheConfigurationInForce() throws IOException {
     // Given
-    tell("cp-1", 1);
-    rounds(1);
-    keepalived("MASTER");
+    begin("MASTER");
     node.done.clear();
 
     // When
@@ -391,10 +386,7 @@ class AgentTest {
 
     // Then
     assertThat(node.addresses()).isEmpty();
-    assertThat(agent.round().report().vrrp())
-        .singleElement()
-        .extracting(NodeReport.Vrrp::state)
-        .isEqualTo("STOP");
+    assertThat(agent.round().report().vrrp()).map(NodeReport.Vrrp::state).containsExactly("STOP");
   }
 
   /** Then no keepalived runs on the node, and that is no fault. */
@@ -409,10 +401,7 @@ class AgentTest {
     rounds(2);
 
     // Then
-    assertThat(agent.round().report().vrrp())
-        .singleElement()
-        .extracting(NodeReport.Vrrp::state)
-        .isEqualTo("BACKUP");
+    assertThat(agent.round().report().vrrp()).map(NodeReport.Vrrp::state).containsExactly("BACKUP");
   }
 
   @Test

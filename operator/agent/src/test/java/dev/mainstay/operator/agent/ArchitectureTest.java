@@ -29,7 +29,7 @@ class ArchitectureTest {
           """
           Action AddressSelection NodeSnapshot Keepalived VrrpState Link InterfaceAddress NatChain
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
-          HolderSearch VrrpCounters AddressBridge StartupBridge KeepalivedShutdown KeepalivedWatchdog
+          HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
           Ipv4Only\
           """

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.agent.action;
 
+import dev.mainstay.operator.agent.node.Keepalived;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One change of the node. */
 public sealed interface Action {
@@ -36,4 +38,11 @@ public sealed interface Action {
   record ClearAnswer() implements Action {}
 
   record Log(String message) implements Action {}
+
+  static List<Signal> kill(Keepalived keepalived) {
+    return Stream.of(keepalived.vrrp(), keepalived.parent())
+        .filter(task -> task.pid() > 0)
+        .map(task -> new Signal(task.pid(), "KILL"))
+        .toList();
+  }
 }

@@ -3,31 +3,16 @@ package dev.mainstay.operator.agent.action;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
-import dev.mainstay.operator.agent.node.RunFolder;
-import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Carries out what the rules decide. */
-public final class ActionExecutor {
+public record ActionExecutor(Machine machine) {
   private static final int ANNOUNCEMENTS = 3;
   private static final int PAUSE_MILLIS = 20;
-
-  private final Node node;
-  private final RunFolder files;
-  private final Time time;
-  private final Consumer<String> log;
-
-  public ActionExecutor(Machine machine) {
-    this.node = machine.node();
-    this.files = machine.files();
-    this.time = machine.time();
-    this.log = machine.log();
-  }
 
   /** A failure is logged, and the rule decides again in the next round. */
   public void carryOut(List<Action> actions) {
@@ -39,16 +24,17 @@ public final class ActionExecutor {
       case Action.Lend lend -> lend(lend);
       case Action.Add add -> ip("replace", add.prefix().toString(), add.nic(), add.options());
       case Action.Announce announce -> announce(announce);
-      case Action.Return back -> node.run("ip", "addr", "del", host(back.address()), "dev", "lo");
+      case Action.Return back ->
+          machine.node().run("ip", "addr", "del", host(back.address()), "dev", "lo");
       case Action.Settle(Vip vip) -> {
         if (ip("add", host(vip.address()), vip.nic(), List.of())) {
           ip("del", host(vip.address()), "lo", List.of());
         }
       }
       case Action.Remove remove -> remove(remove.selection(), remove.reason());
-      case Action.Signal signal -> node.signal(signal.pid(), signal.name());
+      case Action.Signal signal -> machine.node().signal(signal.pid(), signal.name());
       case Action.ClearAnswer() -> clearAnswer();
-      case Action.Log(String message) -> log.accept(message);
+      case Action.Log(String message) -> machine.log(message);
     }
   }
 
@@ -63,20 +49,20 @@ public final class ActionExecutor {
 
   /** arping can wait only for whole seconds between two packets, so we call it several times. */
   private void announce(Action.Announce announce) {
+    String address = announce.address().toString();
     for (int i = 0; i < ANNOUNCEMENTS; i++) {
       if (i > 0) {
-        time.sleep(PAUSE_MILLIS);
+        machine.time().sleep(PAUSE_MILLIS);
       }
-      node.run(
-          "arping", "-U", "-q", "-c", "1", "-I", announce.nic(), announce.address().toString());
+      machine.node().run("arping", "-U", "-q", "-c", "1", "-I", announce.nic(), address);
     }
   }
 
   private void remove(AddressSelection selection, String reason) {
     for (InterfaceAddress held :
-        InterfaceAddress.parse(node.run("ip", "-o", "addr", "show").text())) {
+        InterfaceAddress.parse(machine.node().run("ip", "-o", "addr", "show").text())) {
       if (selection.includes(held)) {
-        log.accept("removing %s from %s: %s".formatted(held.text(), held.nic(), reason));
+        machine.log("removing %s from %s: %s".formatted(held.text(), held.nic(), reason));
         ip("del", held.text(), held.nic(), List.of());
       }
     }
@@ -89,18 +75,18 @@ public final class ActionExecutor {
   private boolean ip(String verb, String address, String nic, List<String> options) {
     List<String> command = new ArrayList<>(List.of("ip", "addr", verb, address, "dev", nic));
     command.addAll(options);
-    Node.Output output = node.run(command, "");
+    Node.Output output = machine.node().run(command, "");
     if (!output.ok()) {
-      log.accept(String.join(" ", command) + ": " + output.text().strip());
+      machine.log(String.join(" ", command) + ": " + output.text().strip());
     }
     return output.ok();
   }
 
   private void clearAnswer() {
     try {
-      files.clearAnswer();
+      machine.files().clearAnswer();
     } catch (IOException e) {
-      log.accept("keepalived's answer cannot be emptied: " + e.getMessage());
+      machine.log("keepalived's answer cannot be emptied: " + e.getMessage());
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.PortSlot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Asks the network who has a virtual IP, before keepalived starts with it. A node that cannot hear
@@ -26,18 +24,14 @@ public final class HolderCheck {
 
   private final Machine machine;
   private final Node node;
-  private final PortSlot slot;
   private final Time time;
-  private final Consumer<String> log;
   private final Runnable meanwhile;
 
   /** {@code meanwhile}: done again and again while this waits for an answer. */
   public HolderCheck(Machine machine, Runnable meanwhile) {
     this.machine = machine;
     this.node = machine.node();
-    this.slot = machine.slot();
     this.time = machine.time();
-    this.log = machine.log();
     this.meanwhile = meanwhile;
   }
 
@@ -53,9 +47,9 @@ public final class HolderCheck {
     if (vrrp.peers().isEmpty() || !isConnected(vrrp)) {
       return Optional.empty();
     }
-    try (var ear = new VrrpListener(machine, List.of(vrrp))) {
-      if (!ear.works()) {
-        log.accept("this node cannot listen for VRRP, so keepalived starts without");
+    try (var listener = new VrrpListener(machine, List.of(vrrp))) {
+      if (!listener.works()) {
+        machine.log("this node cannot listen for VRRP, so keepalived starts without");
         return Optional.empty();
       }
       Optional<String> holder = holder(vrrp, begun);
@@ -63,7 +57,7 @@ public final class HolderCheck {
         return Optional.empty();
       }
       long end = time.millis() + HolderSearch.listeningMillis(vrrp);
-      while (!ear.heard()) {
+      while (!listener.heard()) {
         if (time.millis() >= end) {
           return Optional.of(HolderSearch.unheard(vrrp, holder.get()));
         }
@@ -75,11 +69,11 @@ public final class HolderCheck {
 
   /** The answer of another node that has the address; empty if none appears in time. */
   private Optional<String> holder(Vrrp vrrp, long begun) {
+    int port = machine.slot().answerPort();
     long end = begun + HolderSearch.patienceMillis(vrrp);
     while (true) {
       // With the address on this node, the kernel would send the question to this node itself.
-      String answer =
-          has(vrrp) ? "" : node.ask(vrrp.address(), slot.answerPort(), "/whoami", PATIENCE);
+      String answer = has(vrrp) ? "" : node.ask(vrrp.address(), port, "/whoami", PATIENCE);
       if (!answer.isEmpty()) {
         return Optional.of(answer);
       }

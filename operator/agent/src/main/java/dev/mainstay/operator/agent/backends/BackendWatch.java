@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
@@ -104,7 +105,7 @@ public final class BackendWatch {
     private final AtomicBoolean checking = new AtomicBoolean();
     private final boolean remote;
     private boolean wasDown;
-    private volatile String problem = "";
+    private final ProblemLog problems = new ProblemLog(machine.log());
 
     Watched(Backend backend) {
       this.backend = backend;
@@ -155,19 +156,12 @@ public final class BackendWatch {
             try {
               probe.run();
             } catch (IOException e) {
-              complain("%s cannot be probed: %s".formatted(backend.name(), e));
+              problems.report("%s cannot be probed: %s".formatted(backend.name(), e));
             } finally {
               running.set(false);
             }
           });
       return true;
-    }
-
-    private void complain(String text) {
-      if (!text.equals(problem)) {
-        machine.log().accept(text);
-      }
-      problem = text;
     }
   }
 }

@@ -80,11 +80,9 @@ final class DeadNodeWatch {
     }
     if (isAnotherUp()) {
       ended = true;
-      machine
-          .log()
-          .accept(
-              "node %s does not answer: ending the connections to its API server"
-                  .formatted(backend.name()));
+      machine.log(
+          "node %s does not answer: ending the connections to its API server"
+              .formatted(backend.name()));
       loadBalancers.endConnections(backend);
     }
   }

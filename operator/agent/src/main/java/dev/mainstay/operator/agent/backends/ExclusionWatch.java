@@ -43,7 +43,7 @@ public final class ExclusionWatch {
    */
   public void step(ExcludedNodes now, List<Backend> backends) {
     if (!now.equals(excluded)) {
-      machine.log().accept(describe(now));
+      machine.log(describe(now));
     }
     boolean self = now.names().contains(machine.files().active().node());
     selfExcluded.accept(self);

@@ -69,11 +69,9 @@ final class FailingServerWatch {
     since = since == NEVER ? begun : since;
     if (machine.time().millis() - since >= FAILING_MILLIS) {
       ended = true;
-      machine
-          .log()
-          .accept(
-              "the API server of %s has failed for %d s while another one was ready: ending its connections"
-                  .formatted(backend.name(), FAILING_MILLIS / 1000));
+      machine.log(
+          "the API server of %s has failed for %d s while another one was ready: ending its connections"
+              .formatted(backend.name(), FAILING_MILLIS / 1000));
       // One of the load balancers may not have noticed yet, and would send the clients back.
       loadBalancers.markDown(backend);
       loadBalancers.endConnections(backend);

@@ -114,9 +114,7 @@ public final class Haproxies implements LoadBalancers {
       }
       return true;
     } catch (IOException e) {
-      machine
-          .log()
-          .accept("the load balancer on port %d did not take %s: %s".formatted(port, form, e));
+      machine.log("the load balancer on port %d did not take %s: %s".formatted(port, form, e));
       return false;
     }
   }

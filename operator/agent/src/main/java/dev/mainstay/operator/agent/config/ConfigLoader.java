@@ -123,10 +123,8 @@ public final class ConfigLoader {
       files.accept();
       Ipv4Only.notices(before, candidate).forEach(machine.log());
       takeover.end();
-      machine
-          .log()
-          .accept(
-              "generation %d (%s) accepted".formatted(candidate.generation(), candidate.hash()));
+      machine.log(
+          "generation %d (%s) accepted".formatted(candidate.generation(), candidate.hash()));
     } catch (IOException e) {
       refuse("%s cannot be written: %s".formatted(files.folder(), reason(e)));
       return false;
@@ -169,7 +167,7 @@ public final class ConfigLoader {
   /** The log says it once; the status repeats it. */
   private void refuse(String reason) {
     if (!reason.equals(refused)) {
-      machine.log().accept("configuration refused, the last good one stays: " + reason);
+      machine.log("configuration refused, the last good one stays: " + reason);
     }
     refused = reason;
   }
@@ -192,16 +190,14 @@ public final class ConfigLoader {
       files.tell();
       told = "";
     } catch (IOException e) {
-      machine.log().accept("a reload of keepalived cannot be noted: " + reason(e));
+      machine.log("a reload of keepalived cannot be noted: " + reason(e));
       told = hash;
     }
     if (now.active().isKeepalived()) {
       machine.node().signal(keepalived.pid(), "HUP");
-      machine
-          .log()
-          .accept(
-              "keepalived reloads, for generation %d (%s)"
-                  .formatted(now.active().generation(), now.active().hash()));
+      machine.log(
+          "keepalived reloads, for generation %d (%s)"
+              .formatted(now.active().generation(), now.active().hash()));
     }
     executor.carryOut(takeover.begin(now));
   }
@@ -218,7 +214,7 @@ public final class ConfigLoader {
       executor.carryOut(departure.after(machine.label()));
       files.forgetStates();
     } catch (IOException e) {
-      machine.log().accept("the old configuration cannot be removed: " + e.getMessage());
+      machine.log("the old configuration cannot be removed: " + e.getMessage());
     }
   }
 

@@ -2,12 +2,18 @@ package dev.mainstay.operator.agent.handover;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Add;
+import dev.mainstay.operator.agent.action.Action.Announce;
+import dev.mainstay.operator.agent.action.Action.Lend;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,6 +27,9 @@ import java.util.List;
  * @param slot the number of the endpoint's ports
  */
 public record AddressBridge(int slot) {
+  /** keepalived needs a second to start. */
+  private static final int START_SECONDS = 5;
+
   private String label() {
     return "lo:keep" + slot;
   }
@@ -46,5 +55,18 @@ public record AddressBridge(int slot) {
         .filter(one -> one.label().equals(label()))
         .map(InterfaceAddress::address)
         .toList();
+  }
+
+  /** In the other direction, the node with the highest priority answers for each address. */
+  public static List<Action> untilKeepalivedStarts(AgentConfig active) {
+    List<Action> actions = new ArrayList<>();
+    for (Vip vip : active.ipv4().vips()) {
+      int priority = active.all().vrrp(vip.address()).map(Vrrp::priority).orElse(0);
+      if (priority == Vrrp.TOP_PRIORITY) {
+        actions.add(new Lend(vip.address(), START_SECONDS));
+        actions.add(new Announce(vip.address(), vip.nic()));
+      }
+    }
+    return actions;
   }
 }

@@ -25,7 +25,7 @@ public final class HandoverToKeepalived {
   private final HolderCheck holders;
   private final ActionExecutor executor;
   private AgentConfig awaited = AgentConfig.NONE;
-  private @Nullable VrrpListener ear;
+  private @Nullable VrrpListener listener;
   private long listened;
 
   public HandoverToKeepalived(Machine machine) {
@@ -45,13 +45,13 @@ public final class HandoverToKeepalived {
     if (!active.equals(awaited)) {
       end();
       awaited = active;
-      ear = new VrrpListener(machine, active.ipv4().vrrp());
+      listener = new VrrpListener(machine, active.ipv4().vrrp());
     }
     // Listening starts a process. So while the other program is there, once a second is enough.
     boolean managed = managed(active);
     if (!managed || machine.time().millis() - listened >= LISTENING_MILLIS) {
       listened = machine.time().millis();
-      if (ear != null && ear.heard()) {
+      if (listener != null && listener.heard()) {
         start("another node speaks VRRP already");
         return false;
       }
@@ -59,7 +59,7 @@ public final class HandoverToKeepalived {
     if (managed || answersArp(active) || answersArp(active)) {
       return true;
     }
-    executor.carryOut(StartupBridge.bridge(active));
+    executor.carryOut(AddressBridge.untilKeepalivedStarts(active));
     start("nobody has the virtual IP any more");
     return false;
   }
@@ -96,19 +96,19 @@ public final class HandoverToKeepalived {
   }
 
   private void start(String reason) {
-    machine.log().accept(reason + ": keepalived may start");
+    machine.log(reason + ": keepalived may start");
     try {
       files.free();
     } catch (IOException e) {
-      machine.log().accept("keepalived cannot be told to start: " + e.getMessage());
+      machine.log("keepalived cannot be told to start: " + e.getMessage());
     }
     end();
   }
 
   private void end() {
-    if (ear != null) {
-      ear.close();
-      ear = null;
+    if (listener != null) {
+      listener.close();
+      listener = null;
     }
     awaited = AgentConfig.NONE;
   }

@@ -82,7 +82,7 @@ public final class HandoverToKubeVip {
 
   private void keep(Keep vip, boolean ended) {
     if (kept.add(vip.address())) {
-      machine.log().accept("answering for %s until a kube-vip has it".formatted(vip.address()));
+      machine.log("answering for %s until a kube-vip has it".formatted(vip.address()));
     }
     executor.carryOut(List.of(bridge.begin(vip.address())));
     if (ended) {

@@ -9,7 +9,6 @@ import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Ends a keepalived whose node has changed to kube-vip. */
 public final class KeepalivedShutdown {
@@ -37,9 +36,7 @@ public final class KeepalivedShutdown {
     }
     List<Action> actions = new ArrayList<>();
     actions.add(new Log("keepalived does not stop: killing it"));
-    Stream.of(snapshot.keepalived().vrrp(), keepalived)
-        .filter(task -> task.pid() > 0)
-        .forEach(task -> actions.add(new Signal(task.pid(), "KILL")));
+    actions.addAll(Action.kill(snapshot.keepalived()));
     actions.add(new Remove(new Leftovers(snapshot.active().vips(), label), "keepalived is killed"));
     return actions;
   }

@@ -195,7 +195,7 @@ public final class LocalNode implements Node {
   public List<Integer> listening() {
     List<Integer> ports = new ArrayList<>();
     for (String file : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
-      SocketList.read(
+      ProcNet.read(
           Path.of(file),
           line -> {
             OptionalInt port = ProcNet.listening(line);
@@ -209,7 +209,7 @@ public final class LocalNode implements Node {
   @Override
   public boolean speaksVrrp() {
     var found = new AtomicBoolean();
-    SocketList.read(
+    ProcNet.read(
         Path.of("/proc/net/raw"),
         line -> {
           found.set(ProcNet.speaksVrrp(line));

@@ -10,6 +10,10 @@ import java.util.function.Consumer;
  * @param log takes one line
  */
 public record Machine(Node node, RunFolder files, PortSlot slot, Time time, Consumer<String> log) {
+  public void log(String line) {
+    log.accept(line);
+  }
+
   /** Marks the virtual IPs of this endpoint in the kernel; the renderer writes the same text. */
   public String label() {
     return ":ms" + slot.number();

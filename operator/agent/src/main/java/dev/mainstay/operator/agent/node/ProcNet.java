@@ -1,9 +1,15 @@
 package dev.mainstay.operator.agent.node;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Reads the kernel's lists of sockets, {@code /proc/net/tcp} and its siblings. */
 public final class ProcNet {
@@ -16,7 +22,37 @@ public final class ProcNet {
   /** IP protocol number of VRRP. For raw sockets the kernel shows it in place of the port. */
   private static final int VRRP = 112;
 
+  /**
+   * About one line. To fill a larger buffer, the kernel searches its whole table of connections,
+   * which takes some milliseconds.
+   */
+  private static final int CHUNK = 150;
+
   private ProcNet() {}
+
+  /**
+   * Reads lines until {@code more} returns false, without the first line, which has the names of
+   * the columns. A list that does not exist is empty, for example on a kernel without IPv6.
+   */
+  static void read(Path list, Predicate<String> more) {
+    try (InputStream in = Files.newInputStream(list)) {
+      byte[] chunk = new byte[CHUNK];
+      var rest = new StringBuilder();
+      boolean first = true;
+      for (int got = in.read(chunk); got > 0; got = in.read(chunk)) {
+        rest.append(new String(chunk, 0, got, StandardCharsets.US_ASCII));
+        for (int end = rest.indexOf("\n"); end >= 0; end = rest.indexOf("\n")) {
+          if (!first && !more.test(rest.substring(0, end))) {
+            return;
+          }
+          first = false;
+          rest.delete(0, end + 1);
+        }
+      }
+    } catch (IOException e) {
+      // What was read so far counts.
+    }
+  }
 
   /**
    * The port of a line if the socket listens. The kernel lists listening sockets before all others,

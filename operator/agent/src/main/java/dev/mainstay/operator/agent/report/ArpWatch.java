@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.report;
 
 import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class ArpWatch {
   private static final int MOST_MACHINES = 8;
 
   private final Arp arp;
-  private final Consumer<String> log;
+  private final ProblemLog problems;
 
   /** By virtual IP that this node has and asks for. */
   private final Map<IpAddress, Probe> probes = new HashMap<>();
@@ -42,11 +43,9 @@ public final class ArpWatch {
   /** Interfaces of this node that have replied. Linux does so on each one in the same network. */
   private final Set<String> own = new HashSet<>();
 
-  private String complaint = "";
-
   public ArpWatch(Arp arp, Consumer<String> log) {
     this.arp = arp;
-    this.log = log;
+    this.problems = new ProblemLog(log);
   }
 
   /** The newest probe, and by hardware address the machines that replied to the last ones. */
@@ -131,9 +130,6 @@ public final class ArpWatch {
   }
 
   private void complain(IOException e) {
-    if (!complaint.equals(e.toString())) {
-      complaint = e.toString();
-      log.accept("this node cannot ask who else has its virtual IPs: " + e.getMessage());
-    }
+    problems.report("this node cannot ask who else has its virtual IPs: " + e.getMessage());
   }
 }

@@ -6,6 +6,7 @@ import dev.mainstay.operator.agent.kernel.LinuxArp;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.LocalNode;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.agent.pages.NodePages;
@@ -175,16 +176,13 @@ public final class AgentMain {
         .name(name)
         .start(
             () -> {
-              String complaint = "";
+              var problems = new ProblemLog(this::log);
               while (true) {
                 try {
                   work.run();
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
                   // The last one also means that the node has no room for another process now.
-                  if (!complaint.equals(e.toString())) {
-                    complaint = e.toString();
-                    log(name + ": " + complaint);
-                  }
+                  problems.report(name + ": " + e);
                 }
                 clock.sleep(RETRY_MILLIS);
               }

@@ -98,7 +98,7 @@ final class DeadConnections {
         sender.send(TcpSegment.ACK, port, Node.LOOPBACK.socket(port));
       }
     } catch (IOException e) {
-      machine.log().accept("this node may not be able to wake clients: " + e.getMessage());
+      machine.log("this node may not be able to wake clients: " + e.getMessage());
     }
   }
 

@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class OwnClients {
   private final HeldAddresses held;
   private Map<IpAddress, Clients> clients = Map.of();
   private long readAt = -IDLE_REUSE_MILLIS;
-  private String problem = "";
+  private final ProblemLog problems;
   private boolean overLimit;
 
   /** When this node last got or lost an address. */
@@ -43,6 +44,7 @@ public final class OwnClients {
 
   public OwnClients(Machine machine, Tcp tcp, HeldAddresses held) {
     this.machine = machine;
+    this.problems = new ProblemLog(machine.log());
     this.tcp = tcp;
     this.held = held;
     held.onChange(() -> changedAt = machine.time().millis());
@@ -102,25 +104,21 @@ public final class OwnClients {
     readAt = machine.time().millis();
     var found = new Collector(config);
     int redirected = machine.slot().redirectTarget();
-    String before = problem;
     try {
       tcp.established(
           port ->
               port == config.ports().client() || port == config.ports().api() || port == redirected,
           found::add);
       overLimit = found.count > ClientList.LIMIT;
-      problem =
+      problems.report(
           overLimit
               ? "more than %d client connections: after a failover, the others are not woken"
                   .formatted(ClientList.LIMIT)
-              : "";
+              : "");
     } catch (IOException e) {
-      problem =
+      problems.report(
           "client connections cannot be listed, so a failover wakes none (%s). Load the kernel module tcp_diag"
-              .formatted(e.getMessage());
-    }
-    if (!problem.isEmpty() && !problem.equals(before)) {
-      machine.log().accept(problem);
+              .formatted(e.getMessage()));
     }
     clients = found.byAddress();
   }

@@ -39,11 +39,8 @@ record StaleSockets(Machine machine) {
             .text()
             .strip();
     if (!count.equals("0")) {
-      machine
-          .log()
-          .accept(
-              "%s has left this node; closed connections of %s: %s"
-                  .formatted(address, whose, count));
+      machine.log(
+          "%s has left this node; closed connections of %s: %s".formatted(address, whose, count));
     }
   }
 }

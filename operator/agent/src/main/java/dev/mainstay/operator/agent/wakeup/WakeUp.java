@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
@@ -40,7 +41,7 @@ public final class WakeUp {
   private final Set<Peer> fetching = ConcurrentHashMap.newKeySet();
   private final AtomicLong segments = new AtomicLong();
   private final AtomicLong errors = new AtomicLong();
-  private String problem = "";
+  private final ProblemLog problems;
 
   /** Another node's address, and this node's in the same network. */
   private record Peer(IpAddress address, IpAddress source) {}
@@ -54,6 +55,7 @@ public final class WakeUp {
       PeerPages pages,
       Runnable moreWork) {
     this.machine = machine;
+    this.problems = new ProblemLog(machine.log());
     this.tcp = tcp;
     this.held = held;
     this.own = own;
@@ -173,13 +175,9 @@ public final class WakeUp {
   }
 
   private void complain(IpAddress address, IOException e) {
-    String text =
+    problems.report(
         "a client of %s cannot be woken (%s). A firewall on this node has to let packets out that connection tracking calls INVALID"
-            .formatted(address, e.getMessage());
-    if (!text.equals(problem)) {
-      machine.log().accept(text);
-    }
-    problem = text;
+            .formatted(address, e.getMessage()));
   }
 
   /** By virtual IP, how many clients this node woke when it got the address the last time. */

@@ -72,16 +72,9 @@ public final class KeepalivedWatchdog {
       // If it continued, it would still believe that it has the addresses. Its container restarts
       // it.
       actions.add(new Log(fault + ": killing it"));
-      kill(snapshot.keepalived().vrrp(), actions);
-      kill(snapshot.keepalived().parent(), actions);
+      actions.addAll(Action.kill(snapshot.keepalived()));
     }
     return actions;
-  }
-
-  private static void kill(Task task, List<Action> actions) {
-    if (task.pid() > 0) {
-      actions.add(new Signal(task.pid(), "KILL"));
-    }
   }
 
   private String diagnose(NodeSnapshot snapshot, List<Action> actions) {

@@ -1,7 +1,6 @@
 package dev.mainstay.operator.agent.watchdog;
 
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
@@ -9,34 +8,27 @@ import java.io.FileReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 
 /** Reads keepalived's notify FIFO and keeps the state of each virtual IP in a file. */
-public final class NotifyFifoReader {
+public record NotifyFifoReader(Machine machine) {
   /** keepalived also reports events such as MASTER_RX_LOWER_PRI. */
   private static final Set<String> STATES = Set.of("MASTER", "BACKUP", "FAULT", "STOP");
-
-  private final Machine machine;
-  private final RunFolder files;
-
-  public NotifyFifoReader(Machine machine) {
-    this.machine = machine;
-    this.files = machine.files();
-  }
 
   /**
    * Waits for keepalived, and reads until it closes the FIFO. It does that when it reloads, and the
    * kernel does it when keepalived dies.
    */
   public void readToEnd() throws IOException {
-    if (!Files.exists(files.fifo())) {
-      machine.node().run("mkfifo", "-m", "600", files.fifo().toString());
+    Path fifo = machine.files().fifo();
+    if (!Files.exists(fifo)) {
+      machine.node().run("mkfifo", "-m", "600", fifo.toString());
     }
-    if (Files.isRegularFile(files.fifo())) {
-      throw new IOException(files.fifo() + " is not a FIFO"); // it would end again and again
+    if (Files.isRegularFile(fifo)) {
+      throw new IOException(fifo + " is not a FIFO"); // it would end again and again
     }
-    try (var lines =
-        new BufferedReader(new FileReader(files.fifo().toFile(), StandardCharsets.US_ASCII))) {
+    try (var lines = new BufferedReader(new FileReader(fifo.toFile(), StandardCharsets.US_ASCII))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         event(line);
       }
@@ -53,19 +45,17 @@ public final class NotifyFifoReader {
   }
 
   private void remember(IpAddress address, String[] words) {
-    VrrpState before = files.states().get(address);
+    VrrpState before = machine.files().states().get(address);
     if (before != null && before.name().equals(words[2])) {
       return;
     }
     try {
-      files.remember(address, new VrrpState(words[2], machine.time().now()));
+      machine.files().remember(address, new VrrpState(words[2], machine.time().now()));
     } catch (IOException e) {
-      machine.log().accept("%s is %s, and cannot be written: %s".formatted(address, words[2], e));
+      machine.log("%s is %s, and cannot be written: %s".formatted(address, words[2], e));
     }
-    machine
-        .log()
-        .accept(
-            "%s is now %s (priority %s)"
-                .formatted(address, words[2], words.length > 3 ? words[3] : "unknown"));
+    machine.log(
+        "%s is now %s (priority %s)"
+            .formatted(address, words[2], words.length > 3 ? words[3] : "unknown"));
   }
 }

@@ -60,10 +60,10 @@ public final class SourceWatch {
     try {
       if (machine.files().sourceLost(address, lost || excluded)) {
         String state = lost ? "gone" : excluded ? "not used while this node is excluded" : "back";
-        machine.log().accept("%s, which keepalived speaks from, is %s".formatted(address, state));
+        machine.log("%s, which keepalived speaks from, is %s".formatted(address, state));
       }
     } catch (IOException e) {
-      machine.log().accept("keepalived cannot be told about %s: %s".formatted(address, e));
+      machine.log("keepalived cannot be told about %s: %s".formatted(address, e));
     }
   }
 

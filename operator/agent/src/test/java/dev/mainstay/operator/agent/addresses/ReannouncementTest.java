@@ -40,14 +40,14 @@ class ReannouncementTest {
   void holderAnnouncesAddressWhenApiServerIsReachableAgain(
       String state, String rounds, String fault, int announcements) {
     // Given
-    var reunion = new Reannouncement();
+    var reannouncement = new Reannouncement();
 
     // When
     List<Action> actions = new ArrayList<>();
     for (String round : rounds.split(" ", -1)) {
       SnapshotBuilder snapshot = at(0).with(BOTH).state(state);
       actions.addAll(
-          reunion.next(
+          reannouncement.next(
               (round.equals("silent")
                       ? snapshot.loadBalancers(loadBalancer(false, 0))
                       : snapshot.loadBalancers(loadBalancer(true, Integer.parseInt(round))))

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 /** keepalived ends when the node changes to kube-vip. */
 class KeepalivedShutdownTest {
-  private final KeepalivedShutdown retirement = new KeepalivedShutdown();
+  private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
 
   @Test
   void keepalivedGoesOnWhileItsConfigurationIsInForce() {
-    assertThat(retirement.next(SnapshotBuilder.at(0).observe(), ":ms0")).isEmpty();
+    assertThat(shutdown.next(SnapshotBuilder.at(0).observe(), ":ms0")).isEmpty();
   }
 
   @Test
@@ -46,7 +46,7 @@ class KeepalivedShutdownTest {
   }
 
   private List<Action> next(long millis, String processes) {
-    return retirement.next(
+    return shutdown.next(
         SnapshotBuilder.at(millis)
             .with(kubeVip("192.0.2.100", "eth0"))
             .processes(processes)

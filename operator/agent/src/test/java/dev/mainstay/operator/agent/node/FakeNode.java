@@ -177,9 +177,7 @@ public final class FakeNode implements Node, Time {
   @Override
   public Optional<String> page(int port, String path, Duration patience) {
     String answer = ask(LOOPBACK, port, path, patience);
-    return answer.contains(" 200 ")
-        ? Optional.of(answer.substring(answer.indexOf("\r\n\r\n") + 4))
-        : Optional.empty();
+    return Optional.of(answer).filter(HttpResponses::ok).map(HttpResponses::body);
   }
 
   @Override

@@ -2,22 +2,17 @@ package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.pages.NodePages.Content;
 import dev.mainstay.operator.testing.ImageJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,19 +69,8 @@ class HostilePagesTest {
   static final class Pages {
     public static void main(String[] arguments) throws Exception {
       byte[] everythingElse = new byte[6 << 20];
-      var pages =
-          new NodePages(
-              "cp-1",
-              () -> "m".repeat(everythingElse.length / 100),
-              () -> Page.text(200, ""),
-              () -> Page.text(200, ""),
-              asking -> Optional.empty());
-      pages.show(new Content("s".repeat(3000), 3, List.of()));
-      var server =
-          new PageServer(
-              new InetSocketAddress(0),
-              pages,
-              () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+      PageServer server =
+          LocalPages.server("s".repeat(3000), () -> "m".repeat(everythingElse.length / 100));
       System.out.println(server.port());
       server.run();
     }
@@ -116,19 +100,14 @@ class HostilePagesTest {
   }
 
   private static Socket connect(String from, int port) throws IOException {
-    var socket = new Socket();
-    socket.bind(new InetSocketAddress(InetAddress.ofLiteral(from), 0));
-    socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 3000);
+    Socket socket = LocalPages.connect(from, port, 3000);
     socket.setSoTimeout(3000);
     return socket;
   }
 
   private static String status(int port) {
-    try (Socket client = connect("127.0.0.2", port)) {
-      client
-          .getOutputStream()
-          .write("GET /status HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    try {
+      return LocalPages.send(connect("127.0.0.2", port), "GET /status HTTP/1.0\r\n\r\n");
     } catch (IOException e) {
       return e.toString();
     }

@@ -2,20 +2,14 @@ package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.pages.NodePages.Content;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,26 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class PageServerTest {
-  private static final InetAddress LOCAL = InetAddress.ofLiteral("127.0.0.1");
-
   private PageServer server;
   private final List<Socket> open = new ArrayList<>();
 
   @BeforeEach
   void start() throws IOException {
-    var pages =
-        new NodePages(
-            "cp-1",
-            () -> "m".repeat(200_000),
-            () -> Page.text(200, ""),
-            () -> Page.text(200, ""),
-            asking -> Optional.empty());
-    pages.show(new Content("{}", 3, List.of()));
-    server =
-        new PageServer(
-            new InetSocketAddress(0),
-            pages,
-            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    server = LocalPages.server("{}", () -> "m".repeat(200_000));
     Thread.ofPlatform().daemon().start(server::run);
   }
 
@@ -81,23 +61,16 @@ class PageServerTest {
   void kubeletIsAnsweredWhileAllOtherPlacesAreTaken() throws IOException {
     // Given
     for (int i = 0; i < 300; i++) {
-      var client = new Socket();
-      open.add(client);
-      client.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.1." + (i % 30 + 1)), 0));
-      client.connect(new InetSocketAddress(LOCAL, server.port()), 3000);
+      open.add(LocalPages.connect("127.0.1." + (i % 30 + 1), server.port(), 3000));
     }
 
     // When
-    try (var kubelet = new Socket(LOCAL, server.port())) {
-      kubelet.setSoTimeout(1000);
-      kubelet
-          .getOutputStream()
-          .write("GET /healthz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    Socket kubelet = connect("127.0.0.1");
+    kubelet.setSoTimeout(1000);
+    String answer = LocalPages.send(kubelet, "GET /healthz HTTP/1.0\r\n\r\n");
 
-      // Then
-      assertThat(new String(kubelet.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-          .startsWith("HTTP/1.1 200");
-    }
+    // Then
+    assertThat(answer).startsWith("HTTP/1.1 200");
   }
 
   @ParameterizedTest
@@ -137,16 +110,10 @@ class PageServerTest {
   }
 
   private String send(String from, String request) throws IOException {
-    try (Socket client = connect(from)) {
-      client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-    }
+    return LocalPages.send(connect(from), request);
   }
 
   private Socket connect(String from) throws IOException {
-    var socket = new Socket();
-    socket.bind(new InetSocketAddress(InetAddress.ofLiteral(from), 0));
-    socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.port()), 5000);
-    return socket;
+    return LocalPages.connect(from, server.port(), 5000);
   }
 }

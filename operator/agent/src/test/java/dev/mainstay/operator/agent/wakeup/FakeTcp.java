@@ -1,10 +1,11 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
+
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class FakeTcp implements Tcp {
 
   static InetSocketAddress end(String text) {
     String[] parts = text.split(":", -1);
-    return new InetSocketAddress(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1]));
+    return ip(parts[0]).socket(Integer.parseInt(parts[1]));
   }
 
   @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeepalivedWatchdogTest {
   private static final Signal ASK = new Signal(11, "36");
 
-  private final KeepalivedWatchdog guard = new KeepalivedWatchdog(":ms0");
+  private final KeepalivedWatchdog watchdog = new KeepalivedWatchdog(":ms0");
 
   @ParameterizedTest(name = "state letters {0}: {1}")
   @CsvSource({
@@ -38,10 +38,10 @@ class KeepalivedWatchdogTest {
   })
   void processStatesShowDeadAndStoppedKeepalived(String letters, String fault) {
     // When
-    guard.next(at(0).processes(letters).observe());
+    watchdog.next(at(0).processes(letters).observe());
 
     // Then
-    assertThat(guard.fault()).isEqualTo(fault);
+    assertThat(watchdog.fault()).isEqualTo(fault);
   }
 
   @Test
@@ -50,10 +50,10 @@ class KeepalivedWatchdogTest {
     // is late.
     for (long millis : List.of(1000L, 2000L, 2200L, 4300L, 9000L)) {
       // When
-      guard.next(at(millis).answered().observe());
+      watchdog.next(at(millis).answered().observe());
 
       // Then
-      assertThat(guard.fault()).as("at %d ms", millis).isEmpty();
+      assertThat(watchdog.fault()).as("at %d ms", millis).isEmpty();
     }
   }
 
@@ -61,8 +61,8 @@ class KeepalivedWatchdogTest {
   void keepalivedIsMuteAfterTwoSecondsWithoutAnswer() {
     List<String> faults = new ArrayList<>();
     for (long millis : List.of(1000L, 2000L, 2900L, 3000L, 4000L)) {
-      guard.next(at(millis).observe());
-      faults.add(guard.fault());
+      watchdog.next(at(millis).observe());
+      faults.add(watchdog.fault());
     }
 
     assertThat(faults).containsExactly("", "", "", "keepalived is mute", "keepalived is mute");
@@ -71,26 +71,26 @@ class KeepalivedWatchdogTest {
   @Test
   void lookThatIsMillisecondsEarlyFindsKeepalivedMute() {
     // When
-    List.of(1004L, 2004L, 3003L).forEach(millis -> guard.next(at(millis).observe()));
+    List.of(1004L, 2004L, 3003L).forEach(millis -> watchdog.next(at(millis).observe()));
 
     // Then
-    assertThat(guard.fault()).isEqualTo("keepalived is mute");
+    assertThat(watchdog.fault()).isEqualTo("keepalived is mute");
   }
 
   @Test
   void roundAfterLateOneAsksAgain() {
     // Given
-    guard.next(at(1300).observe());
+    watchdog.next(at(1300).observe());
 
     // When, Then
-    assertThat(guard.next(at(2000).observe())).containsExactly(ASK);
+    assertThat(watchdog.next(at(2000).observe())).containsExactly(ASK);
   }
 
   @Test
   void keepalivedIsAskedAboutOnceASecond() {
-    assertThat(guard.next(at(1000).observe())).containsExactly(ASK);
-    assertThat(guard.next(at(1500).answered().observe())).containsExactly(new ClearAnswer());
-    assertThat(guard.next(at(1900).observe())).containsExactly(ASK);
+    assertThat(watchdog.next(at(1000).observe())).containsExactly(ASK);
+    assertThat(watchdog.next(at(1500).answered().observe())).containsExactly(new ClearAnswer());
+    assertThat(watchdog.next(at(1900).observe())).containsExactly(ASK);
   }
 
   /** A file system without room gives keepalived no chance to answer. */
@@ -98,19 +98,19 @@ class KeepalivedWatchdogTest {
   void fullFileSystemIsNotReportedAsMuteKeepalived() {
     for (long millis = 0; millis < 10_000; millis += 1000) {
       // When
-      guard.next(at(millis).noRoom().observe());
+      watchdog.next(at(millis).noRoom().observe());
 
       // Then
-      assertThat(guard.fault()).isEmpty();
+      assertThat(watchdog.fault()).isEmpty();
     }
   }
 
   @Test
   void addressesOfDeadKeepalivedAreRemovedWhenAnotherNodeCanHaveThem() {
     // When
-    List<Action> early = guard.next(at(0).processes("--").observe());
-    early.addAll(guard.next(at(900).processes("--").observe()));
-    List<Action> late = guard.next(at(1000).processes("--").observe());
+    List<Action> early = watchdog.next(at(0).processes("--").observe());
+    early.addAll(watchdog.next(at(900).processes("--").observe()));
+    List<Action> late = watchdog.next(at(1000).processes("--").observe());
 
     // Then
     assertThat(early).isEmpty();
@@ -126,22 +126,22 @@ class KeepalivedWatchdogTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 6000; millis += 1000) {
-      actions.addAll(guard.next(at(millis).with(relaxed).processes("--").observe()));
+      actions.addAll(watchdog.next(at(millis).with(relaxed).processes("--").observe()));
     }
 
     // Then
     assertThat(actions).isEmpty();
-    assertThat(guard.next(at(6000).with(relaxed).processes("--").observe())).hasSize(1);
+    assertThat(watchdog.next(at(6000).with(relaxed).processes("--").observe())).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"TS", "ST"})
   void stoppedKeepalivedIsKilled(String letters) {
     // Given
-    guard.next(at(0).processes(letters).observe());
+    watchdog.next(at(0).processes(letters).observe());
 
     // When
-    List<Action> actions = guard.next(at(1000).processes(letters).observe());
+    List<Action> actions = watchdog.next(at(1000).processes(letters).observe());
 
     // Then
     assertThat(actions)
@@ -159,7 +159,7 @@ class KeepalivedWatchdogTest {
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
       actions.addAll(
-          guard.next(at(millis).with(ConfigBuilder.singleNode()).processes("--").observe()));
+          watchdog.next(at(millis).with(ConfigBuilder.singleNode()).processes("--").observe()));
     }
 
     // Then
@@ -170,11 +170,11 @@ class KeepalivedWatchdogTest {
   @Test
   void keepalivedThatTookAddressFromAnotherProgramIsGuardedToo() {
     // Given
-    guard.next(at(0).with(keepalived().awaiting(2112)).processes("ZZ").observe());
+    ConfigBuilder awaiting = keepalived().awaiting(2112);
+    watchdog.next(at(0).with(awaiting).processes("ZZ").observe());
 
     // When
-    List<Action> actions =
-        guard.next(at(1000).with(keepalived().awaiting(2112)).processes("ZZ").observe());
+    List<Action> actions = watchdog.next(at(1000).with(awaiting).processes("ZZ").observe());
 
     // Then
     assertThat(actions).containsExactly(removal("keepalived is not running"));
@@ -187,7 +187,7 @@ class KeepalivedWatchdogTest {
     for (long millis = 0; millis < 5000; millis += 1000) {
       // When
       SnapshotBuilder snapshot = at(millis).with(keepalived().awaiting(2112)).processes("--");
-      actions.addAll(guard.next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
+      actions.addAll(watchdog.next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
     }
 
     // Then

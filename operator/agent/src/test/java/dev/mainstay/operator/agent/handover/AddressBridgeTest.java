@@ -11,7 +11,7 @@ import dev.mainstay.operator.agent.node.AgentConfig;
 import org.junit.jupiter.api.Test;
 
 /** Who answers for a virtual IP between the end of another program and the start of keepalived. */
-class StartupBridgeTest {
+class AddressBridgeTest {
   @Test
   void nodeAnswersOnlyForAddressesOfWhichItHasTheTopPriority() {
     // Given: two virtual IPs that prefer different nodes
@@ -19,7 +19,7 @@ class StartupBridgeTest {
         keepalived(vrrp("192.0.2.100", "eth0", 170), vrrp("192.0.2.101", "eth1", 254)).config();
 
     // Then
-    assertThat(StartupBridge.bridge(text))
+    assertThat(AddressBridge.untilKeepalivedStarts(text))
         .containsExactly(new Lend(ip("192.0.2.101"), 5), new Announce(ip("192.0.2.101"), "eth1"));
   }
 }
