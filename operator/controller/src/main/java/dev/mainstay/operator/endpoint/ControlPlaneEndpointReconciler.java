@@ -266,10 +266,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     }
     ChildSettings settings =
         Leavers.kept(dataPlane.settings(seen, plan), seen, memory, on.observer()::ask);
-    Map<Component, Workload> wanted =
-        memory.workloads(
-            List.of(plan, rendering, settings),
-            () -> dataPlane.workloads(plan, rendering, settings));
+    Map<Component, Workload> wanted = dataPlane.workloads(seen, memory, plan, rendering, settings);
     Map<Component, String> templates = new TreeMap<>();
     wanted.forEach((component, objects) -> templates.put(component, objects.templateHash()));
     var next =

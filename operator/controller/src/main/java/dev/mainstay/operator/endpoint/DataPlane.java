@@ -3,13 +3,13 @@ package dev.mainstay.operator.endpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
+import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
@@ -83,20 +83,39 @@ final class DataPlane {
    * no API server.
    */
   Map<Component, Workload> workloads(
-      EndpointPlan plan, Rendering rendering, ChildSettings settings) {
+      Snapshot seen,
+      Memory memory,
+      EndpointPlan plan,
+      Rendering rendering,
+      ChildSettings settings) {
+    ControlPlaneEndpointSpec spec = seen.spec();
+    var lb =
+        new LbDaemonSet.Settings(
+            images.loadBalancer(spec), spec.loadBalancer().maxConnections(), ca.get());
+    boolean keepalived = runsKeepalived(seen);
+    return memory.workloads(
+        List.of(plan, rendering, settings, lb, keepalived),
+        () -> workloads(plan, rendering, settings, lb, keepalived));
+  }
+
+  private Map<Component, Workload> workloads(
+      EndpointPlan plan,
+      Rendering rendering,
+      ChildSettings settings,
+      LbDaemonSet.Settings lb,
+      boolean keepalived) {
     Map<Component, Workload> workloads =
         new TreeMap<>(provider(plan.spec()).workloads(plan, rendering.nodes(), settings));
     workloads.put(
         Component.VIP,
-        Workload.of(
-            settings.keepalived() ? VipDaemonSet.of(settings) : NodeAgent.daemonSet(settings)));
+        Workload.of(keepalived ? VipDaemonSet.of(settings) : NodeAgent.daemonSet(settings)));
     if (!rendering.loadBalancer().isEmpty()) {
-      ConfigMap config = ConfigMaps.loadBalancer(settings, rendering.loadBalancer());
+      ConfigMap config = LbDaemonSet.config(settings, rendering.loadBalancer());
       String name = config.getMetadata().getName();
       String hash = ConfigHash.of(rendering.loadBalancer());
       for (Twin twin : Twin.values()) {
         workloads.put(
-            twin.component(), Workload.of(LbDaemonSet.of(settings, twin, name, hash), config));
+            twin.component(), Workload.of(LbDaemonSet.of(settings, lb, twin, name, hash), config));
       }
     }
     return workloads;
@@ -120,13 +139,9 @@ final class DataPlane {
         seen.name(),
         namespace,
         slot,
-        images.loadBalancer(spec),
         images.vip(spec),
-        runsKeepalived(seen),
-        spec.loadBalancer().maxConnections(),
         spec.nodeLabels(),
         seated,
-        ca.get(),
         pullSecrets,
         pagePort,
         seen.cluster().layout());

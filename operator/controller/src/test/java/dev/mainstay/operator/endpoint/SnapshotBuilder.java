@@ -22,7 +22,7 @@ import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -313,11 +313,11 @@ public final class SnapshotBuilder {
 
   public Snapshot build() {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
-    VirtualAddress.addresses(endpoint.getSpec())
+    SpecValues.addresses(endpoint.getSpec())
         .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
     var view = new EndpointView(answers, sights, List.of(), ports);
     List<IpAddress> addresses =
-        endpoint.getSpec().routed() ? List.of() : VirtualAddress.addresses(endpoint.getSpec());
+        endpoint.getSpec().routed() ? List.of() : SpecValues.addresses(endpoint.getSpec());
     return new Snapshot(
         endpoint,
         NOW,

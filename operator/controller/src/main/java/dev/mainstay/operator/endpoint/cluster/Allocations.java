@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.Numbers;
+import dev.mainstay.operator.endpoint.plan.SlotAllocator;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
@@ -119,9 +120,10 @@ public final class Allocations {
     leftovers.keySet().removeAll(existing);
     return new Numbers(
         name,
-        Optional.ofNullable(written.getOrDefault(name, claims.get(name))),
-        lost(endpoint.getStatus()),
-        others,
+        new SlotAllocator(
+            Optional.ofNullable(written.getOrDefault(name, claims.get(name))),
+            lost(endpoint.getStatus()),
+            others),
         damaged,
         new Leftovers(namespace, leftovers));
   }

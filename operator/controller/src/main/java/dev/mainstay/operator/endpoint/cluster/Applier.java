@@ -9,6 +9,8 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.endpoint.rollout.EndPredecessor;
+import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
@@ -78,7 +80,7 @@ public final class Applier {
       case Step.Apply a ->
           applyComponent(snapshot, memory, settings, allocation, wanted, a.component());
       case Step.Remove r -> delete(snapshot, r.component());
-      case Step.EndPredecessor e -> {
+      case EndPredecessor e -> {
         memory.providerChanged = snapshot.now();
         leases.take(snapshot.name(), e.components());
         e.components().forEach(component -> delete(snapshot, component));
@@ -116,7 +118,7 @@ public final class Applier {
                   nudge(snapshot, r.node());
                 });
       }
-      case Step.PassLeases p ->
+      case PassLeases p ->
           p.pods()
               .forEach(
                   (lease, pods) ->
@@ -124,6 +126,7 @@ public final class Applier {
                           .pass(lease, pods.keySet(), p)
                           .ifPresent(
                               node -> end(snapshot, memory, p.planned(), node, pods.get(node))));
+      case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
       case Step.HandOver h -> {}
       case Step.Wait w -> prune(snapshot, wanted);
       case Step.Stop s -> prune(snapshot, wanted);

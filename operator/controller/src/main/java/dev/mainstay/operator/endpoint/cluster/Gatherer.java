@@ -18,7 +18,7 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.Numbers;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.kube.Labels;
@@ -103,7 +103,7 @@ public final class Gatherer {
       Function<Surroundings.Question, Surroundings.Findings> surroundings) {
     String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
-    List<IpAddress> addresses = VirtualAddress.addresses(endpoint.getSpec());
+    List<IpAddress> addresses = SpecValues.addresses(endpoint.getSpec());
     List<Node> all = sources.nodes.all();
     Map<String, Node> nodes = new TreeMap<>();
     all.stream().filter(n -> n.matches(labels)).forEach(n -> nodes.put(n.name(), n));
@@ -137,11 +137,11 @@ public final class Gatherer {
                 names(view, servers),
                 addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
                 endpoint.getSpec().port(),
-                numbers.portsToTry()));
+                numbers.slots().portsToTry()));
     DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
     Allocation previous =
         RunningConfigs.inUse(
-            numbers.allocation(found.listening()), planes, endpoint, !pods.isEmpty());
+            numbers.slots().allocation(found.listening()), planes, endpoint, !pods.isEmpty());
     return new Snapshot(
         endpoint,
         now,
@@ -162,7 +162,7 @@ public final class Gatherer {
         planes,
         previous,
         numbers.mayBeGiven(addresses, found.listening()),
-        numbers.foreignRouterIds(),
+        numbers.slots().foreignRouterIds(),
         numbers.leftovers(),
         departures.of(name, previous, nodes, labels, memory.leaving),
         view,
@@ -181,7 +181,7 @@ public final class Gatherer {
             view,
             cluster.kubeVip()::holder,
             FormerOwners.isAwaited(written.values()),
-            numbers.others().isEmpty()),
+            numbers.slots().others().isEmpty()),
         found);
   }
 

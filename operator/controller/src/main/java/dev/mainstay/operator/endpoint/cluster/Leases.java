@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.Step;
+import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.ServerSideApply;
@@ -154,7 +154,7 @@ public final class Leases {
    * @param from nodes that may have it
    * @return the old holder; empty if another node has the Lease, or if it changes all the time
    */
-  Optional<String> pass(String name, Set<String> from, Step.PassLeases step) {
+  Optional<String> pass(String name, Set<String> from, PassLeases step) {
     for (int i = 0; i < ATTEMPTS; i++) {
       Lease lease = client.leases().inNamespace(namespace).withName(name).get();
       String holder = lease == null ? null : lease.getSpec().getHolderIdentity();

@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.cluster;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -38,8 +38,8 @@ final class Precedence {
       ControlPlaneEndpoint other,
       ControlPlaneEndpoint own,
       BiPredicate<ControlPlaneEndpoint, IpAddress> serves) {
-    List<IpAddress> shared = new ArrayList<>(VirtualAddress.addresses(own.getSpec()));
-    shared.retainAll(VirtualAddress.addresses(other.getSpec()));
+    List<IpAddress> shared = new ArrayList<>(SpecValues.addresses(own.getSpec()));
+    shared.retainAll(SpecValues.addresses(other.getSpec()));
     boolean theirs = shared.stream().anyMatch(address -> serves.test(other, address));
     boolean ours = shared.stream().anyMatch(address -> serves.test(own, address));
     return theirs == ours ? OLDEST_FIRST.compare(other, own) < 0 : theirs;

@@ -14,15 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint name of the resource
  * @param namespace where the operands live; it needs the privileged Pod Security label
  * @param slot number of the slot, which decides the ports
- * @param loadBalancerImage data plane of the pods lb-a and lb-b
  * @param vipImage data plane of the pods vip
- * @param keepalived whether the pods vip have a container with keepalived
- * @param maxConnections maximum of one HAProxy process; determines its memory limit
  * @param nodeSelector labels of the nodes that run them; empty for all control-plane nodes, and
  *     null for only those that {@code seated} names
  * @param seated nodes that run VRRP. They keep their pods until the operator has removed their
  *     keepalived configuration, also if they lose the labels
- * @param caHash hash of the certificate authorities that the load balancers trust
  * @param pullSecrets names of image pull secrets in that namespace
  * @param pagePort of the replicas' pages, where the agents learn which nodes are excluded
  * @param layout of the nodes' files
@@ -31,13 +27,9 @@ public record ChildSettings(
     String endpoint,
     String namespace,
     int slot,
-    String loadBalancerImage,
     String vipImage,
-    boolean keepalived,
-    int maxConnections,
     @Nullable Map<String, String> nodeSelector,
     Set<String> seated,
-    String caHash,
     List<String> pullSecrets,
     int pagePort,
     Layout layout) {
@@ -61,18 +53,6 @@ public record ChildSettings(
 
   private ChildSettings placed(@Nullable Map<String, String> selector, Set<String> nodes) {
     return new ChildSettings(
-        endpoint,
-        namespace,
-        slot,
-        loadBalancerImage,
-        vipImage,
-        keepalived,
-        maxConnections,
-        selector,
-        nodes,
-        caHash,
-        pullSecrets,
-        pagePort,
-        layout);
+        endpoint, namespace, slot, vipImage, selector, nodes, pullSecrets, pagePort, layout);
   }
 }

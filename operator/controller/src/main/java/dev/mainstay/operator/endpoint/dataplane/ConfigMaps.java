@@ -2,7 +2,6 @@ package dev.mainstay.operator.endpoint.dataplane;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
-import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -15,31 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The ConfigMaps of one endpoint. */
+/** The ConfigMap with the configurations of a resource's nodes. */
 public final class ConfigMaps {
-  private static final String HAPROXY_KEY = "haproxy.cfg";
   private static final String VIP_SUFFIX = ".conf";
 
   private ConfigMaps() {}
 
   /**
-   * Configuration of the load balancers. It never changes. A new text gets a new name, and the old
-   * ConfigMap is kept while a pod or a template names it.
-   */
-  public static ConfigMap loadBalancer(ChildSettings settings, String haproxyCfg) {
-    String hash = ConfigHash.of(haproxyCfg);
-    return new ConfigMapBuilder()
-        .withMetadata(
-            metadata(settings, Names.loadBalancerConfig(settings.endpoint(), hash), "lb")
-                .addToAnnotations(Labels.CONFIG_HASH, hash)
-                .build())
-        .withData(Map.of(HAPROXY_KEY, haproxyCfg))
-        .withImmutable(true)
-        .build();
-  }
-
-  /**
-   * Configurations of keepalived on all nodes. This ConfigMap is changed in place.
+   * Configurations of all nodes. This ConfigMap is changed in place.
    *
    * @param textByNode one configuration per node; empty while no agent has reported yet
    * @param allocation JSON that only the operator reads
@@ -78,14 +60,6 @@ public final class ConfigMaps {
         .build();
   }
 
-  /** Settings of kube-vip that differ between the nodes. This ConfigMap is changed in place. */
-  public static ConfigMap bgp(ChildSettings settings, Map<String, String> files) {
-    return new ConfigMapBuilder()
-        .withMetadata(metadata(settings, Names.vip(settings.endpoint()) + "-bgp", "bgp").build())
-        .withData(new TreeMap<>(files))
-        .build();
-  }
-
   /** Key of one node's text in the ConfigMap of {@link #vip}. */
   public static String vipKey(String node) {
     return node + VIP_SUFFIX;
@@ -107,7 +81,8 @@ public final class ConfigMaps {
     return byNode;
   }
 
-  private static ObjectMetaBuilder metadata(ChildSettings settings, String name, String component) {
+  /** For any ConfigMap of the resource. */
+  public static ObjectMetaBuilder metadata(ChildSettings settings, String name, String component) {
     return new ObjectMetaBuilder()
         .withName(name)
         .withNamespace(settings.namespace())

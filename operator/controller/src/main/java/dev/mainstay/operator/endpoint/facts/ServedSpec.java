@@ -5,7 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.NodeSelector;
 import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.plan.Allocation;
-import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Comparator;
@@ -66,7 +66,7 @@ public final class ServedSpec {
         Stream.ofNullable(seen.allocation().instances().get(address))
             .flatMap(instance -> instance.seats().values().stream())
             .map(Allocation.Seat::iface)
-            .filter(nic -> !nic.equals(Placement.LOOPBACK))
+            .filter(nic -> !nic.equals(SpecValues.LOOPBACK))
             .distinct()
             .toList();
     return new VirtualIP(address.toString(), nics.size() == 1 ? nics.getFirst() : null, null);

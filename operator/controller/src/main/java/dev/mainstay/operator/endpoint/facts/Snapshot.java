@@ -14,6 +14,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
@@ -138,11 +139,11 @@ public record Snapshot(
 
   /** The virtual IPs, in the order of the spec. */
   public List<IpAddress> addresses() {
-    return VirtualAddress.addresses(spec());
+    return SpecValues.addresses(spec());
   }
 
   public List<VirtualAddress> virtualIps() {
-    return VirtualAddress.of(spec());
+    return SpecValues.virtualIps(spec());
   }
 
   /** Decides which process answers when a client connects to a virtual IP. */

@@ -4,6 +4,7 @@ import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.address;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
@@ -24,7 +25,7 @@ final class AddressPolicy {
 
   static Verdict belongsToThisResource(Snapshot seen, VirtualAddress vip) {
     return seen.cluster().older().stream()
-        .filter(o -> VirtualAddress.addresses(o.spec()).contains(vip.address()))
+        .filter(o -> SpecValues.addresses(o.spec()).contains(vip.address()))
         .findFirst()
         .<Verdict>map(
             other ->

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Allocation.Seat;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -50,7 +51,7 @@ public final class EditPolicy {
     boolean routed = seen.spec().routed();
     return seen.planes().serving().stream()
         .flatMap(address -> seats(seen, address).values().stream())
-        .filter(seat -> seat.iface().equals(Placement.LOOPBACK) != routed)
+        .filter(seat -> seat.iface().equals(SpecValues.LOOPBACK) != routed)
         .findFirst()
         .map(
             seat ->

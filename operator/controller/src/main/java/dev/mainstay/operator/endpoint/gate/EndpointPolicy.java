@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -51,7 +52,9 @@ public final class EndpointPolicy {
     List<NodeFacts> reporting =
         seen.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
     List<NodeFacts> unplaced =
-        reporting.stream().filter(node -> Placement.of(seen.spec(), node, vip).isEmpty()).toList();
+        reporting.stream()
+            .filter(node -> SpecValues.placement(seen.spec(), node, vip).isEmpty())
+            .toList();
     // A network that is down on all nodes must not keep a new node from the other networks.
     if (!seated.isEmpty() && unplaced.equals(reporting)) {
       return new Allow();

@@ -2,8 +2,8 @@ package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;

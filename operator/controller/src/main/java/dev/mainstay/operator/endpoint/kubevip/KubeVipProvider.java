@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
@@ -113,7 +114,7 @@ public final class KubeVipProvider implements Provider {
    * writes the name of the chosen node into the Lease before.
    */
   @Override
-  public Optional<Step> release(RolloutState s, SwitchoverRun run) {
+  public Optional<Step> release(String endpoint, RolloutState s, SwitchoverRun run) {
     if (!s.runs(run.to(), s.nodeConfigs().getOrDefault(run.to(), ""))) {
       return Optional.empty(); // it does not answer for the addresses yet
     }
@@ -132,14 +133,12 @@ public final class KubeVipProvider implements Provider {
         .forEach(
             pod ->
                 pods.computeIfAbsent(
-                        Names.lease(s.endpoint(), pod.component().network()),
-                        lease -> new TreeMap<>())
+                        Names.lease(endpoint, pod.component().network()), lease -> new TreeMap<>())
                     .put(pod.node(), pod.name()));
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Step.PassLeases(
-                pods, run.to(), lease.durationSeconds(), lease.retryPeriodSeconds()));
+            new PassLeases(pods, run.to(), lease.durationSeconds(), lease.retryPeriodSeconds()));
   }
 
   private List<EnvVar> environment(ChildSettings settings, Group group) {

@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step;
@@ -115,7 +116,7 @@ final class LeaseRepair {
         .min(Comparator.comparing(seen::cordoned))
         .<Step>map(
             successor ->
-                new Step.PassLeases(
+                new PassLeases(
                     Map.of(Names.lease(seen.name(), network), Map.of(pod.node(), pod.name())),
                     successor,
                     lease.durationSeconds(),

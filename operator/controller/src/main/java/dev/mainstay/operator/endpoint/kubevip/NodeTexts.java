@@ -4,8 +4,8 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.address;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.config.NodeConfig.Keep;

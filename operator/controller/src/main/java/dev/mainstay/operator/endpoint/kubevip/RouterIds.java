@@ -5,7 +5,9 @@ import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.dataplane.Operand;
 import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.kube.Names;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import java.util.Map;
@@ -32,7 +34,13 @@ final class RouterIds {
                 files.put(
                     node.node() + ".json",
                     "{\"BGPConfig\": {\"RouterID\": \"%s\"}}\n".formatted(node.source())));
-    ConfigMap config = ConfigMaps.bgp(settings, files);
+    ConfigMap config =
+        new ConfigMapBuilder()
+            .withMetadata(
+                ConfigMaps.metadata(settings, Names.vip(settings.endpoint()) + "-bgp", "bgp")
+                    .build())
+            .withData(files)
+            .build();
     return Workload.of(
         new DaemonSetBuilder(kubeVip)
             .editSpec()

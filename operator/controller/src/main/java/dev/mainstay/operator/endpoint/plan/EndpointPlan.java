@@ -1,9 +1,10 @@
 package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,40 +50,11 @@ public record EndpointPlan(
 
   /** The timing of the profile; {@link Timing#next} says how to get there. */
   public Timing timing() {
-    return Timing.of(spec.failover().profile());
+    return SpecValues.timing(spec.failover().profile());
   }
 
   /** One API server. */
   public record Backend(String name, IpAddress address, int port) {}
-
-  /** {@code candidates}: nodes that may hold the address, highest priority first, ready or not. */
-  public record Instance(IpAddress address, int routerId, List<Candidate> candidates) {
-    public Instance {
-      candidates = List.copyOf(candidates);
-    }
-
-    public Optional<Candidate> candidate(String node) {
-      return candidates.stream().filter(candidate -> candidate.node().equals(node)).findFirst();
-    }
-
-    /** The source addresses of the other candidates. */
-    public List<IpAddress> peers(Candidate self) {
-      return candidates.stream()
-          .filter(other -> !other.equals(self))
-          .map(Candidate::source)
-          .toList();
-    }
-  }
-
-  /**
-   * One node's place in an instance.
-   *
-   * @param source address of the node on that interface, from which it sends VRRP
-   * @param priority 1 to 254, unique in the instance
-   * @param preempts whether it takes the address from a node with a lower priority
-   */
-  public record Candidate(
-      String node, String iface, IpAddress source, int priority, boolean preempts) {}
 
   /** Names of the nodes that run VRRP in this plan. */
   public Set<String> candidates() {

@@ -12,90 +12,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * PortSlot and VRRP router ids from the view of one endpoint: its own, and those that it may not
- * take because another endpoint has them. Pure.
+ * Says whether an endpoint can have ports and VRRP router ids, and what to do if it cannot.
  *
  * @param endpoint name of the resource
- * @param own numbers that it has; empty for a new endpoint, and if its ConfigMap is gone
- * @param lost numbers that its status shows; used if {@code own} is empty
- * @param others by resource name, the numbers of the others; includes deleted resources whose data
- *     plane still runs
  * @param damaged by resource name, why the numbers of this endpoint are unknown
- * @param leftovers data planes of {@code others} and {@code damaged} whose resource is deleted
+ * @param leftovers data planes of other endpoints whose resource is deleted
  */
 public record Numbers(
-    String endpoint,
-    Optional<Allocation> own,
-    Optional<Allocation> lost,
-    Map<String, Allocation> others,
-    Map<String, String> damaged,
-    Leftovers leftovers) {
+    String endpoint, SlotAllocator slots, Map<String, String> damaged, Leftovers leftovers) {
   public Numbers {
-    others = Map.copyOf(others);
+
     damaged = Map.copyOf(damaged);
-  }
-
-  /** Router ids of all other endpoints. */
-  public Set<Integer> foreignRouterIds() {
-    return others.values().stream()
-        .flatMap(a -> a.routerIds().stream())
-        .collect(Collectors.toSet());
-  }
-
-  /**
-   * Ports on which no other program may listen: all ports of the slots that no endpoint has. Empty
-   * if this endpoint has its slot already.
-   */
-  public Set<Integer> portsToTry() {
-    if (own.filter(a -> !a.instances().isEmpty()).isPresent()) {
-      return Set.of();
-    }
-    Set<Integer> taken = slots();
-    return IntStream.range(0, PortSlot.COUNT)
-        .filter(slot -> !taken.contains(slot))
-        .flatMap(slot -> new PortSlot(slot).ports())
-        .boxed()
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /**
-   * Returns the endpoint's numbers, or a slot that it could have. The slot is the lowest one that
-   * no endpoint has and on whose ports no other program listens; -1 if there is none.
-   *
-   * @param tried by port, a node on which some program listens there; empty text if none does
-   */
-  public Allocation allocation(Map<Integer, String> tried) {
-    return own.or(() -> lost.filter(a -> !slots().contains(a.slot())))
-        .orElseGet(() -> new Allocation(freeSlot(tried), Map.of()));
-  }
-
-  private int freeSlot(Map<Integer, String> tried) {
-    Set<Integer> taken = slots();
-    inUse(tried).keySet().forEach(port -> taken.add(PortSlot.of(port).number()));
-    return IntStream.range(0, PortSlot.COUNT)
-        .filter(slot -> !taken.contains(slot))
-        .findFirst()
-        .orElse(-1);
-  }
-
-  private Set<Integer> slots() {
-    return others.values().stream()
-        .map(Allocation::slot)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static Map<Integer, String> inUse(Map<Integer, String> tried) {
-    Map<Integer, String> used = new TreeMap<>(tried);
-    used.values().removeIf(String::isEmpty);
-    return used;
   }
 
   /**
@@ -103,10 +34,10 @@ public record Numbers(
    * not affect an endpoint that has all its numbers.
    *
    * @param addresses its virtual IPs; each needs a router id
-   * @param tried as for {@link #allocation}; empty before the ports have been tried
+   * @param tried as for {@link SlotAllocator#allocation}; empty before the ports have been tried
    */
   public Verdict mayBeGiven(Collection<IpAddress> addresses, Map<Integer, String> tried) {
-    Allocation has = allocation(tried);
+    Allocation has = slots.allocation(tried);
     if (has.slot() >= 0 && has.instances().keySet().containsAll(addresses)) {
       return new Allow();
     }
@@ -114,7 +45,7 @@ public record Numbers(
       return new Hold(EndpointReason.NUMBERS_UNKNOWN, unknown());
     }
     if (has.slot() < 0) {
-      return new Reject(EndpointReason.NO_SLOT, full(inUse(tried)));
+      return new Reject(EndpointReason.NO_SLOT, full(SlotAllocator.inUse(tried)));
     }
     return has.instances().isEmpty() && tried.isEmpty()
         ? new Hold(
@@ -145,7 +76,7 @@ public record Numbers(
   }
 
   private String full(Map<Integer, String> inUse) {
-    Set<String> living = new TreeSet<>(others.keySet());
+    Set<String> living = new TreeSet<>(slots.others().keySet());
     living.removeAll(leftovers.names());
     List<String> users = new ArrayList<>();
     if (!living.isEmpty()) {

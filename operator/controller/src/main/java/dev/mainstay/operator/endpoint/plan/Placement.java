@@ -1,6 +1,5 @@
 package dev.mainstay.operator.endpoint.plan;
 
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.Nic;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
@@ -21,18 +20,6 @@ import java.util.stream.Stream;
  * @param source IPv4 address of the node on that interface
  */
 public record Placement(String iface, IpAddress source) {
-  /** The interface of addresses that are announced by BGP. */
-  public static final String LOOPBACK = "lo";
-
-  /** Finds the place on one node; empty if there is none, or if its agent never reported. */
-  public static Optional<Placement> of(
-      ControlPlaneEndpointSpec spec, NodeFacts node, VirtualAddress vip) {
-    return spec.routed()
-        ? Optional.ofNullable(node.address())
-            .filter(address -> node.agent().isPresent())
-            .map(address -> new Placement(LOOPBACK, address))
-        : of(node, vip, VirtualAddress.addresses(spec));
-  }
 
   /**
    * Finds the place in the subnets of one node; empty if its agent never reported, if no interface
@@ -41,7 +28,7 @@ public record Placement(String iface, IpAddress source) {
    * @param virtualIps all virtual IPs of the resource; none of them is the node's own address, even
    *     if somebody added it by hand
    */
-  static Optional<Placement> of(
+  public static Optional<Placement> of(
       NodeFacts node, VirtualAddress vip, Collection<IpAddress> virtualIps) {
     return interfaceFor(node, vip)
         .flatMap(

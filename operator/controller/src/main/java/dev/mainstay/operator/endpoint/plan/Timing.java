@@ -1,6 +1,5 @@
 package dev.mainstay.operator.endpoint.plan;
 
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Profile;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,15 +19,6 @@ public record Timing(int advertisementMillis) {
 
   /** The nodes are polled every second, and up to two polls may fail. */
   private static final Duration SHORTEST_CONDITION_DELAY = Duration.ofSeconds(3);
-
-  public static Timing of(Profile profile) {
-    return new Timing(
-        switch (profile) {
-          case Fast -> 50;
-          case Balanced -> 100;
-          case Relaxed -> 1000;
-        });
-  }
 
   /**
    * Time until another node certainly has the address of a dead one: three advertisements, at most

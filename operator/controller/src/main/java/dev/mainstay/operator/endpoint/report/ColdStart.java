@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -38,9 +38,7 @@ public final class ColdStart {
           "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
     }
     List<IpAddress> virtualIps = new ArrayList<>(seen.addresses());
-    seen.cluster()
-        .older()
-        .forEach(other -> virtualIps.addAll(VirtualAddress.addresses(other.spec())));
+    seen.cluster().older().forEach(other -> virtualIps.addAll(SpecValues.addresses(other.spec())));
     return of(
         virtualIps,
         seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),

@@ -17,6 +17,7 @@ import static dev.mainstay.operator.status.ConditionType.STALLED;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -72,7 +73,7 @@ final class Conditions {
         answering.truth() == Truth.TRUE
             ? ClientPorts.of(
                 answering.message(),
-                plan.instances().stream().map(EndpointPlan.Instance::address).toList(),
+                plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
                 seen.holders().ports(),
                 was(seen, AVAILABLE))
             : answering;

@@ -10,7 +10,7 @@ import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.SwitchoverEnd;
 import dev.mainstay.operator.protocol.config.NodeConfig;

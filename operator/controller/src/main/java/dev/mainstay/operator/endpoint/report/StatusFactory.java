@@ -12,7 +12,8 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.Placement;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -81,10 +82,10 @@ final class StatusFactory {
   }
 
   /** An address that every node should announce by BGP. */
-  private static VirtualIPStatus announced(Snapshot seen, EndpointPlan.Instance instance) {
+  private static VirtualIPStatus announced(Snapshot seen, VrrpPlan.Instance instance) {
     return new VirtualIPStatus(
         instance.address().toString(),
-        Placement.LOOPBACK,
+        SpecValues.LOOPBACK,
         null,
         null,
         null,
@@ -95,7 +96,7 @@ final class StatusFactory {
             .toList());
   }
 
-  private static List<Candidate> candidates(EndpointPlan.Instance instance) {
+  private static List<Candidate> candidates(VrrpPlan.Instance instance) {
     return instance.candidates().stream()
         .map(c -> new Candidate(c.node(), c.priority()))
         .sorted(Comparator.comparing(Candidate::node))
@@ -104,7 +105,7 @@ final class StatusFactory {
   }
 
   private static VirtualIPStatus address(
-      Snapshot seen, EndpointPlan plan, EndpointPlan.Instance instance, HolderViews views) {
+      Snapshot seen, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
     Optional<String> holder = views.holder();
     Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
     return new VirtualIPStatus(

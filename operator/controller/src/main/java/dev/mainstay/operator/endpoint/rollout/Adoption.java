@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * address is the first to run VRRP for it, and becomes its holder without an interruption. Then the
  * other nodes follow.
  */
-final class Adoption {
+public final class Adoption {
   private Adoption() {}
 
   /**
@@ -58,7 +58,7 @@ final class Adoption {
   }
 
   /** Waits if everything is ready, but another program has the address. */
-  static Optional<Step> managed(RolloutState s) {
+  public static Optional<Step> managed(RolloutState s) {
     return s.managed().isEmpty()
         ? Optional.empty()
         : Optional.of(new Wait(EndpointReason.ADDRESS_MANAGED, s.managed()));

@@ -2,9 +2,9 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Instance;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.Map;

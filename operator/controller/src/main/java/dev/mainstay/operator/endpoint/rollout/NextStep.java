@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -132,7 +133,9 @@ public final class NextStep {
                 step instanceof Step.HandOver h ? Optional.of(h) : Optional.empty(),
                 holders,
                 candidates(state, holders)));
-    Step next = SwitchoverSteps.next(state, decision, step, provider);
+    Step next =
+        SwitchoverSteps.next(
+            state, decision, step, run -> provider.release(seen.name(), state, run));
     if (next instanceof Step.ReplacePod r) {
       // The time limit starts again for the new pod.
       memory.out.reset(new Memory.NodePod(r.node(), r.component()));
@@ -162,7 +165,7 @@ public final class NextStep {
     Map<String, NodeReport> reports = seen.reports();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())
-        .map(EndpointPlan.Candidate::node)
+        .map(VrrpPlan.Candidate::node)
         .distinct()
         .map(
             node -> {

@@ -16,7 +16,7 @@ final class PeerRemoval {
 
   private PeerRemoval() {}
 
-  static Optional<Step> leaversStopped(RolloutState s) {
+  static Optional<Step> leaversStopped(RolloutState s, boolean mayHandOver) {
     // An empty plan never removes the last configuration. Only deleting the resource does.
     if (s.wantedConfigs().isEmpty()) {
       return Optional.empty();
@@ -34,7 +34,7 @@ final class PeerRemoval {
     if (leaver.isEmpty() || !s.soleHolders().contains(leaver.get())) {
       return leaver.map(RemoveConfig::new);
     }
-    if (ProviderChange.isPending(s)) {
+    if (!mayHandOver) {
       return Optional.empty(); // afterwards another node can take the addresses over
     }
     boolean relieved =

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Changes keepalived's configurations, one node at a time. At every moment, each node that runs
  * VRRP knows all others that do.
  */
-final class Peers {
+public final class Peers {
   private Peers() {}
 
   /** Restores the ConfigMap if somebody deleted it while nodes still run what it had. */
@@ -50,22 +50,20 @@ final class Peers {
   }
 
   /** A member that is down, so that it cannot learn who the other members are. */
-  static Optional<String> silent(RolloutState s) {
+  public static Optional<String> silent(RolloutState s) {
     return s.nodeConfigs().keySet().stream()
         .filter(node -> s.nodes().containsKey(node) && !s.up(node))
         .sorted()
         .findFirst();
   }
 
-  static Optional<Step> membersCurrent(RolloutState s) {
+  /** {@code veto}: for a node, what its new configuration has to wait for. */
+  public static Optional<Step> membersCurrent(
+      RolloutState s, Function<String, Optional<Step>> veto) {
     return firstUnconfirmed(s)
         .or(
             () ->
-                outdated(s)
-                    .map(
-                        node ->
-                            ProviderChange.mayNotEndKeepalived(s, node)
-                                .orElseGet(() -> Adoption.write(s, node))));
+                outdated(s).map(node -> veto.apply(node).orElseGet(() -> Adoption.write(s, node))));
   }
 
   /**
@@ -113,12 +111,12 @@ final class Peers {
     return wanted(s, node).equals(s.nodeConfigs().get(node));
   }
 
-  static String wanted(RolloutState s, String node) {
+  public static String wanted(RolloutState s, String node) {
     return s.wantedConfigs().getOrDefault(node, "");
   }
 
   /** Waits if a node does not run its written configuration yet. */
-  static Optional<Step> unconfirmed(RolloutState s, String node) {
+  public static Optional<Step> unconfirmed(RolloutState s, String node) {
     Node seen = s.nodes().get(node);
     String written = s.nodeConfigs().getOrDefault(node, "");
     if (seen == null || !seen.up()) {
@@ -127,7 +125,7 @@ final class Peers {
       return Optional.empty();
     }
     if (!seen.refused().isEmpty()) {
-      return Optional.of(Refusal.of(s.endpoint(), node, seen.refused()));
+      return Optional.of(Refusal.of(s.subject(), node, seen.refused()));
     }
     if (!seen.heard()) {
       return Optional.of(
@@ -148,27 +146,13 @@ final class Peers {
   }
 
   /** The node that starts VRRP next. */
-  static Optional<String> joiner(RolloutState s) {
+  public static Optional<String> joiner(RolloutState s) {
     return Adoption.first(
         s,
         new TreeMap<>(s.wantedConfigs())
             .keySet().stream()
                 .filter(node -> !s.nodeConfigs().containsKey(node) && s.up(node))
                 .toList());
-  }
-
-  /**
-   * A configuration for kube-vip names no peers and starts nothing. So a node that joins gets it at
-   * once, and its agent knows the address when its kube-vip has the Lease.
-   */
-  static Optional<Step> joinersTold(RolloutState s) {
-    boolean keepalived =
-        Stream.of(s.nodeConfigs(), s.wantedConfigs())
-            .flatMap(texts -> texts.values().stream())
-            .anyMatch(text -> NodeConfig.read(text).runsVrrp());
-    return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived
-        ? Optional.empty()
-        : joiner(s).map(node -> new WriteConfig(node, wanted(s, node)));
   }
 
   static Optional<Step> joinersStarted(RolloutState s) {

@@ -9,21 +9,21 @@ import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
 
 /** Explains which missing, unready or unproven pod the roll-out waits for, and why. */
-final class PodOutage {
+public final class PodOutage {
   private PodOutage() {}
 
   /**
    * Returns Wait at first, and Stop if the API server refuses the pod or the pod is out for too
    * long.
    */
-  static Step of(RolloutState s, Component component, String node) {
+  public static Step of(RolloutState s, Component component, String node) {
     Optional<Pod> pod = s.pod(component, node);
     String refusal = s.refusals().get(component);
     if (pod.isEmpty() && refusal != null) {
       return new Stop(
           EndpointReason.POD_REFUSED,
-          "ControlPlaneEndpoint %s: the API server refuses pod %s of node %s: %s"
-              .formatted(s.endpoint(), component.text(), node, refusal));
+          "%s: the API server refuses pod %s of node %s: %s"
+              .formatted(s.subject(), component.text(), node, refusal));
     }
     String state =
         "pod %s of node %s %s%s".formatted(component.text(), node, state(pod), because(pod))
@@ -35,7 +35,7 @@ final class PodOutage {
     if (seen != null && seen.overdue().contains(component)) {
       return new Stop(
           EndpointReason.POD_NOT_READY,
-          "ControlPlaneEndpoint %s: for more than two minutes, %s".formatted(s.endpoint(), state)
+          "%s: for more than two minutes, %s".formatted(s.subject(), state)
               + " Look at the pod's log and events; correct spec or node, and it goes on by"
               + " itself.");
     }

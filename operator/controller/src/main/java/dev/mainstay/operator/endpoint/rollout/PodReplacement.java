@@ -10,29 +10,27 @@ import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Chooses the next pod of one DaemonSet to replace, or says what that has to wait for. Pure. */
-final class PodReplacement {
+public final class PodReplacement {
   private PodReplacement() {}
 
-  /** Replaces one pod at a time. A pod that does not come back stops the roll-out. */
-  static Optional<Step> next(RolloutState s, Component component) {
+  /**
+   * Replaces one pod at a time. A pod that does not come back stops the roll-out.
+   *
+   * @param guard for a working pod that has no addresses: what its replacement has to wait for
+   */
+  public static Optional<Step> next(
+      RolloutState s, Component component, Function<Pod, Optional<Step>> guard) {
     String wanted = s.wantedTemplates().get(component);
     if (wanted == null) {
       return Optional.empty();
     }
-    List<String> up =
-        s.nodes().keySet().stream()
-            .filter(node -> s.up(node) && s.runsOn(node, component))
-            .sorted(s.holdersLast())
-            .toList();
     if (!wanted.equals(s.templates().get(component))) {
-      // After this step every new pod gets the new template. So the other load balancer has to work
-      // on all nodes first.
-      Optional<Step> unproven =
-          component.equals(Component.LB_B) ? unproven(s, Component.LB_A, up) : Optional.empty();
-      return unproven.or(() -> Optional.of(new Apply(component)));
+      return Optional.of(new Apply(component));
     }
+    List<String> up = s.running(component);
     for (String node : up) {
       Optional<Pod> pod = s.pod(component, node);
       if (pod.isEmpty() || (!outdated(pod.get(), wanted) && !pod.get().ready())) {
@@ -49,7 +47,7 @@ final class PodReplacement {
     }
     // This check also applies if the next pod is out. That pod may soon be back, and the new
     // template may be faulty.
-    Optional<Step> unproven = unproven(s, component, up);
+    Optional<Step> unproven = unproven(s, component);
     if (unproven.isPresent()) {
       return unproven;
     }
@@ -64,7 +62,7 @@ final class PodReplacement {
             .filter(p -> !works(s, p) && !s.holders().contains(p.node()))
             .findFirst()
             .orElse(outdated.getFirst());
-    return (s.holds(component) ? keepVrrp(s, next) : keepTwin(s, next, up))
+    return (s.holds(component) ? keepVrrp(s, next) : guard.apply(next))
         .or(() -> Optional.of(replaced(next)));
   }
 
@@ -83,7 +81,7 @@ final class PodReplacement {
   }
 
   /** Replaces the pod, after its DaemonSet has got the newest template. */
-  static Step outOfTurn(RolloutState s, Pod pod) {
+  public static Step outOfTurn(RolloutState s, Pod pod) {
     String wanted = s.wantedTemplates().getOrDefault(pod.component(), "");
     return wanted.equals(s.templates().get(pod.component()))
         ? replaced(pod)
@@ -117,9 +115,9 @@ final class PodReplacement {
   }
 
   /** Waits for a pod that has the new template and has not proven yet that it works. */
-  private static Optional<Step> unproven(RolloutState s, Component component, List<String> up) {
+  public static Optional<Step> unproven(RolloutState s, Component component) {
     String template = s.templates().get(component);
-    return up.stream()
+    return s.running(component).stream()
         .filter(
             n ->
                 s.pod(component, n)
@@ -127,34 +125,6 @@ final class PodReplacement {
                     .isPresent())
         .findFirst()
         .map(n -> PodOutage.of(s, component, n));
-  }
-
-  /**
-   * Checks whether this load balancer may be replaced: its twin must serve, and no other pod may be
-   * out.
-   */
-  private static Optional<Step> keepTwin(RolloutState s, Pod pod, List<String> up) {
-    // Whoever leaves kube-vip may do so because it does not work.
-    boolean leaves =
-        pod.component().equals(Component.VIP) && ProviderChange.predecessorEnded(s).isPresent();
-    for (String node : up) {
-      for (Component other : Component.COMMON) {
-        boolean itself = node.equals(pod.node()) && other.equals(pod.component());
-        // The kubelet may report a frozen pod as ready for some seconds. If its twin is replaced
-        // then, the node has no working load balancer.
-        boolean twin = node.equals(pod.node()) && other.balances() && !itself;
-        if (!itself && !(twin ? s.proven(other, node) : s.ready(other, node))) {
-          return Optional.of(PodOutage.of(s, other, node));
-        }
-      }
-      if (!leaves
-          && !node.equals(pod.node())
-          && s.nodeConfigs().containsKey(node)
-          && !s.participates(node)) {
-        return Optional.of(PodOutage.of(s, s.mover(node), node));
-      }
-    }
-    return leaves ? Optional.empty() : doubt(s);
   }
 
   /**
@@ -192,7 +162,8 @@ final class PodReplacement {
             + " Repair node %s, or delete its Node if it is gone for good.".formatted(node));
   }
 
-  private static Optional<Step> doubt(RolloutState s) {
+  /** Waits while it is uncertain who holds an address. */
+  public static Optional<Step> doubt(RolloutState s) {
     return s.doubt().isEmpty()
         ? Optional.empty()
         : Optional.of(new Wait(EndpointReason.WAITING_FOR_HOLDER, s.doubt()));

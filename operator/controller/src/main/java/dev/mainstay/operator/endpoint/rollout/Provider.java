@@ -54,7 +54,7 @@ public interface Provider {
    * Makes the old holder of a planned switchover give the addresses up, once the new one answers
    * for them. Empty if that needs no step.
    */
-  default Optional<Step> release(RolloutState state, SwitchoverRun run) {
+  default Optional<Step> release(String endpoint, RolloutState state, SwitchoverRun run) {
     return Optional.empty();
   }
 }

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
+import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class ProviderChange {
   static Optional<Step> next(RolloutState s) {
     return hasBegun(s)
         ? agentRepaired(s)
-            .or(() -> Peers.membersCurrent(s))
+            .or(() -> Peers.membersCurrent(s, node -> mayNotEndKeepalived(s, node)))
             .or(() -> Rollout.moreExist(s))
             .or(() -> predecessorEnded(s))
             .or(() -> Rollout.moreRolled(s).filter(step -> !(step instanceof Step.HandOver)))
@@ -98,5 +98,17 @@ final class ProviderChange {
                             + " node %s, or delete its Node if it is gone for good."
                                 .formatted(down)))
         : Optional.empty();
+  }
+
+  /**
+   * A configuration for kube-vip names no peers and starts nothing. So a node that joins gets it at
+   * once, and its agent knows the address when its kube-vip has the Lease.
+   */
+  static Optional<Step> joinersTold(RolloutState s) {
+    boolean keepalived =
+        NodeConfig.any(s.nodeConfigs().values(), NodeConfig::runsVrrp) || returns(s);
+    return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived
+        ? Optional.empty()
+        : Peers.joiner(s).map(node -> new WriteConfig(node, Peers.wanted(s, node)));
   }
 }

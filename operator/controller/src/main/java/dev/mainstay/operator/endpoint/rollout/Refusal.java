@@ -14,7 +14,7 @@ final class Refusal {
   private Refusal() {}
 
   /** {@code refused}: the agent's reason. */
-  static Stop of(String endpoint, String node, String refused) {
+  static Stop of(String subject, String node, String refused) {
     String message =
         (refused.startsWith(HOLDER_NOT_HEARD) || refused.startsWith(FOREIGN_OWNER)
                 ? "node %s does not start VRRP, because %s"
@@ -23,7 +23,7 @@ final class Refusal {
             .formatted(node, refused);
     return new Stop(
         EndpointReason.CONFIGURATION_REFUSED,
-        "ControlPlaneEndpoint %s: %s%s".formatted(endpoint, message, remedy(node, refused)));
+        "%s: %s%s".formatted(subject, message, remedy(node, refused)));
   }
 
   private static String remedy(String node, String refused) {

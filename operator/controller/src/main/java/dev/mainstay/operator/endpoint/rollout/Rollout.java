@@ -1,7 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.Step.Apply;
 import dev.mainstay.operator.endpoint.rollout.Step.Done;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
 import java.util.List;
@@ -15,10 +14,6 @@ import java.util.function.Function;
  * before the template of the other twin changes, so each node always has a working process. A fault
  * in a new template shows on the first node. Holders come last, and hand over before their
  * keepalived is touched. While any part is unhealthy, healthy pods are not replaced.
- *
- * <p>The other nodes that run VRRP get the address of a new node before it starts VRRP, and that
- * happens only after all pods run their newest template. A node that leaves stops VRRP before its
- * pods are removed.
  */
 public final class Rollout {
   private Rollout() {}
@@ -28,33 +23,27 @@ public final class Rollout {
     return first(
         state,
         List.of(
-            s -> exists(s, Component.VIP),
-            s -> exists(s, Component.LB_A),
-            s -> exists(s, Component.LB_B),
-            Peers::lostRestored,
-            Peers::takersSettled,
-            PeerRemoval::leaversStopped,
+            s -> VrrpRollout.exists(s, Component.VIP),
+            s -> VrrpRollout.exists(s, Component.LB_A),
+            s -> VrrpRollout.exists(s, Component.LB_B),
+            s -> VrrpRollout.cleanedUp(s, !ProviderChange.isPending(s)),
             ProviderChange::conflictEnded,
             WritesWhileContested::membersIntroduced,
             Rollout::moreRemoved,
-            Peers::joinersTold,
+            ProviderChange::joinersTold,
             ProviderChange::next,
-            Peers::refusalsAnswered,
-            PodReplacement::refusingAgent,
+            VrrpRollout::unblocked,
             Rollout::moreExist,
             // Without a holder, only a repair of these can help.
             s ->
                 s.holders().isEmpty()
                     ? moreRolled(s).filter(x -> !x.isPassive())
                     : Optional.empty(),
-            s -> PodReplacement.next(s, Component.LB_A),
-            s -> PodReplacement.next(s, Component.LB_B),
-            s -> PodReplacement.next(s, Component.VIP),
+            s -> Twins.next(s, Component.LB_A),
+            s -> Twins.next(s, Component.LB_B),
+            s -> Twins.next(s, Component.VIP),
             Rollout::moreRolled,
-            PeerRemoval::leaversGone,
-            WritesWhileContested::othersWait,
-            Peers::membersCurrent,
-            Peers::joinersStarted,
+            s -> VrrpRollout.configured(s, node -> ProviderChange.mayNotEndKeepalived(s, node)),
             ProviderChange::predecessorEnded,
             Adoption::managed));
   }
@@ -71,8 +60,9 @@ public final class Rollout {
     return first(
         state,
         used
-            ? List.of(s -> exists(s, Component.VIP))
-            : List.of(s -> exists(s, Component.VIP), s -> PodReplacement.next(s, Component.VIP)));
+            ? List.of(s -> VrrpRollout.exists(s, Component.VIP))
+            : List.of(
+                s -> VrrpRollout.exists(s, Component.VIP), s -> Twins.next(s, Component.VIP)));
   }
 
   private static Step first(
@@ -84,19 +74,6 @@ public final class Rollout {
       }
     }
     return new Done();
-  }
-
-  /**
-   * A damaged DaemonSet is restored with its old template. New templates are rolled out later, in
-   * their order.
-   */
-  private static Optional<Step> exists(RolloutState s, Component component) {
-    String wanted = s.wantedTemplates().get(component);
-    String live = s.templates().get(component);
-    boolean damaged = wanted != null && wanted.equals(live) && s.damaged().contains(component);
-    return wanted != null && (live == null || damaged)
-        ? Optional.of(new Apply(component))
-        : Optional.empty();
   }
 
   /**
@@ -114,7 +91,7 @@ public final class Rollout {
                 .allMatch(node -> s.runs(node, s.nodeConfigs().getOrDefault(node, "")));
     return s.more().stream()
         .filter(component -> known || s.templates().containsKey(component))
-        .flatMap(component -> exists(s, component).stream())
+        .flatMap(component -> VrrpRollout.exists(s, component).stream())
         .findFirst();
   }
 
@@ -134,7 +111,7 @@ public final class Rollout {
     List<Step> steps =
         s.more().stream()
             .filter(component -> s.templates().containsKey(component))
-            .flatMap(component -> PodReplacement.next(s, component).stream())
+            .flatMap(component -> Twins.next(s, component).stream())
             .toList();
     return steps.stream()
         .filter(step -> !(step instanceof HandOver))

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The wanted and the observed state. {@link Rollout} uses no other input.
+ * The wanted and the observed state. The roll-out uses no other input.
  *
- * @param endpoint name of the resource
+ * @param subject kind and name of the resource, for messages
  * @param wantedTemplates template hash of each DaemonSet; LB entries are absent while the plan may
  *     not be served yet
  * @param templates template hash of each DaemonSet that exists
@@ -22,7 +22,7 @@ import java.util.Set;
  * @param pods pods of all three DaemonSets, being deleted or not
  * @param nodes selected nodes by name
  * @param holders nodes that hold an address of this endpoint now; they are changed last. This and
- *     the next three leave out the addresses of {@link NetworkFaults}
+ *     the next three leave out the addresses whose network has failed
  * @param soleHolders nodes that have an address which no other node has
  * @param doubt why it is uncertain who holds an address; empty when it is not
  * @param contested by virtual IP that several nodes have, these nodes; {@code doubt} describes the
@@ -36,7 +36,7 @@ import java.util.Set;
  * @param holding components whose pods have the virtual IPs, with the nodes on which they run
  */
 public record RolloutState(
-    String endpoint,
+    String subject,
     Map<Component, String> wantedTemplates,
     Map<Component, String> templates,
     Set<Component> damaged,
@@ -131,16 +131,17 @@ public record RolloutState(
   }
 
   /** Whether the component has a pod on this node. */
-  boolean runsOn(String node, Component component) {
+  public boolean runsOn(String node, Component component) {
     return runsOn(node, component, holding);
   }
 
-  static boolean runsOn(String node, Component component, Map<Component, Set<String>> holding) {
+  public static boolean runsOn(
+      String node, Component component, Map<Component, Set<String>> holding) {
     return !component.further() || holding.getOrDefault(component, Set.of()).contains(node);
   }
 
   /** The component whose pod has the virtual IPs on this node, or could have them. */
-  Component mover(String node) {
+  public Component mover(String node) {
     return holding.keySet().stream()
         .filter(component -> runsOn(node, component))
         .sorted()
@@ -149,8 +150,16 @@ public record RolloutState(
   }
 
   /** Components that only some providers have. */
-  List<Component> more() {
+  public List<Component> more() {
     return holding.keySet().stream().filter(Component::further).sorted().toList();
+  }
+
+  /** The nodes that are up and run this component, holders last. */
+  public List<String> running(Component component) {
+    return nodes.keySet().stream()
+        .filter(node -> up(node) && runsOn(node, component))
+        .sorted(holdersLast())
+        .toList();
   }
 
   /** Sorts nodes by name, with the holders of addresses last. */
@@ -159,21 +168,21 @@ public record RolloutState(
         .thenComparing(Comparator.naturalOrder());
   }
 
-  boolean ready(Component component, String node) {
+  public boolean ready(Component component, String node) {
     return pod(component, node).filter(Pod::ready).isPresent();
   }
 
   /** Whether the node's pod is ready and has the newest template. */
-  boolean isNewest(Component component, String node) {
+  public boolean isNewest(Component component, String node) {
     String newest = wantedTemplates.getOrDefault(component, "");
     return pod(component, node).filter(p -> p.ready() && p.template().equals(newest)).isPresent();
   }
 
-  boolean proven(Component component, String node) {
+  public boolean proven(Component component, String node) {
     return pod(component, node).filter(Pod::proven).isPresent();
   }
 
-  boolean up(String node) {
+  public boolean up(String node) {
     Node seen = nodes.get(node);
     return seen != null && seen.up();
   }
@@ -210,7 +219,7 @@ public record RolloutState(
    * Whether the node could hold an address now. It needs keepalived and at least one working load
    * balancer.
    */
-  boolean participates(String node) {
+  public boolean participates(String node) {
     Node seen = nodes.get(node);
     return seen != null
         && seen.up()

@@ -81,7 +81,7 @@ final class RolloutStates {
     Map<String, RolloutState.Node> nodes = new HashMap<>();
     seen.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
     return new RolloutState(
-        seen.name(),
+        "ControlPlaneEndpoint " + seen.name(),
         wantedTemplates,
         liveTemplates(),
         damaged,

@@ -5,9 +5,6 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The next step of a reconcile. Each step is safe to repeat after a crash. */
 public sealed interface Step {
@@ -32,7 +29,7 @@ public sealed interface Step {
     }
 
     /** The cause with this text. An unknown text from an older version counts as a request. */
-    static Cause of(String text) {
+    public static Cause of(String text) {
       return Arrays.stream(values()).filter(c -> c.text.equals(text)).findFirst().orElse(REQUESTED);
     }
 
@@ -47,16 +44,6 @@ public sealed interface Step {
 
   /** Delete a DaemonSet that is no longer wanted. */
   record Remove(Component component) implements Step {}
-
-  /**
-   * Delete the DaemonSets of the provider that the resource had before. Their pods have the virtual
-   * IPs until then. Repeated until the pods are gone.
-   */
-  record EndPredecessor(Set<Component> components) implements Step {
-    public EndPredecessor {
-      components = Set.copyOf(components);
-    }
-  }
 
   /** Delete a pod that runs an old template; its DaemonSet makes the new one. */
   record ReplacePod(Component component, String node, String pod) implements Step {}
@@ -81,37 +68,16 @@ public sealed interface Step {
   }
 
   /**
-   * Give Leases to another node, and end the pods that have the virtual IPs.
-   *
-   * @param pods by name of the Lease, the pods of the nodes that may have it, by node
-   * @param successor node that gets them
-   * @param seconds for which nobody else gets them, so that the successor has time to look
-   * @param retrySeconds after which a kube-vip looks at its Lease again
-   * @param planned whether it is a switchover; otherwise the old holder has failed
-   */
-  record PassLeases(
-      Map<String, Map<String, String>> pods,
-      String successor,
-      int seconds,
-      int retrySeconds,
-      boolean planned)
-      implements Step {
-    public PassLeases {
-      pods = Map.copyOf(pods);
-    }
-
-    /** For a switchover. */
-    public PassLeases(
-        Map<String, Map<String, String>> pods, String successor, int seconds, int retrySeconds) {
-      this(pods, successor, seconds, retrySeconds, true);
-    }
-  }
-
-  /**
    * The node has to hand its address over, because it is changed next or because somebody asked.
    * This is only recorded in the status.
    */
   record HandOver(String node, Cause cause) implements Step {}
+
+  /** A step for something that the owner of the addresses runs beside keepalived. */
+  non-sealed interface Other extends Step {
+    /** Its description. */
+    String text();
+  }
 
   /** Nothing may be done now. The roll-out continues later without human help. */
   record Wait(Reason reason, String message) implements Step {}
@@ -132,20 +98,11 @@ public sealed interface Step {
     return switch (this) {
       case Apply a -> "Applying " + a.component().text() + ".";
       case Remove r -> "Removing " + r.component().text() + ".";
-      case EndPredecessor e ->
-          "Ending %s, which has the virtual IPs until now."
-              .formatted(
-                  e.components().stream()
-                      .map(Component::text)
-                      .sorted()
-                      .collect(Collectors.joining(", ")));
       case ReplacePod r -> "Replacing pod %s of node %s.".formatted(r.component().text(), r.node());
       case WriteConfig w -> "Configuring keepalived of node " + w.node() + ".";
       case RestoreConfigs r -> "Restoring the deleted ConfigMap of keepalived.";
       case RemoveConfig r -> "Stopping keepalived of node " + r.node() + ".";
-      case PassLeases p ->
-          "Giving Lease %s to node %s."
-              .formatted(String.join(", ", new TreeSet<>(p.pods().keySet())), p.successor());
+      case Other o -> o.text();
       case HandOver h -> "Node %s hands its virtual IP over.".formatted(h.node());
       case Wait w -> w.message();
       case Stop s -> s.message();

@@ -8,6 +8,7 @@ import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides the steps of one switchover. First the holder's priority is lowered below the top
@@ -25,13 +26,18 @@ public final class SwitchoverSteps {
    * <p>The start and the end of a switchover are recorded in the status before anything is written.
    * Otherwise a reconcile with a stale cache, or the next leader, would not know of the switchover.
    * It would revert the target's configuration too early, or write it again after the end.
+   *
+   * @param release as {@link Provider#release}
    */
   public static Step next(
-      RolloutState s, Switchovers.Decision decision, Step rollout, Provider provider) {
+      RolloutState s,
+      Switchovers.Decision decision,
+      Step rollout,
+      Function<SwitchoverRun, Optional<Step>> release) {
     boolean waits = rollout instanceof Step.HandOver || rollout instanceof Step.Done;
     return decision
         .run()
-        .map(run -> decision.recorded() ? next(s, run, provider) : unrecorded(run))
+        .map(run -> decision.recorded() ? next(s, run, release) : unrecorded(run))
         .orElseGet(() -> waits ? decision.blocked().orElse(rollout) : rollout);
   }
 
@@ -48,7 +54,8 @@ public final class SwitchoverSteps {
    * The next step of this run. It may be a Wait, because {@link SwitchoverEnd} limits the time of
    * the run.
    */
-  private static Step next(RolloutState s, SwitchoverRun run, Provider provider) {
+  private static Step next(
+      RolloutState s, SwitchoverRun run, Function<SwitchoverRun, Optional<Step>> release) {
     for (String holder : run.from()) {
       String written = s.nodeConfigs().get(holder);
       if (written != null) {
@@ -67,9 +74,9 @@ public final class SwitchoverSteps {
     if (!taking.equals(written)) {
       return new WriteConfig(run.to(), taking);
     }
-    Optional<Step> release = provider.release(s, run);
-    if (release.isPresent()) {
-      return release.get();
+    Optional<Step> released = release.apply(run);
+    if (released.isPresent()) {
+      return released.get();
     }
     return new Wait(
         EndpointReason.SWITCHING_OVER,

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * that starts VRRP now could become one more holder. So only configurations that can end the
  * conflict are written.
  */
-final class WritesWhileContested {
+public final class WritesWhileContested {
 
   private WritesWhileContested() {}
 
@@ -24,7 +24,7 @@ final class WritesWhileContested {
    * another router id. Two such members both hold the address until one of them gets its new
    * configuration.
    */
-  static Optional<Step> membersIntroduced(RolloutState s) {
+  public static Optional<Step> membersIntroduced(RolloutState s) {
     // A node that leaves must stay in the list of peers until it has stopped, and the new
     // configuration may not contain it.
     if (s.contested().isEmpty() || PeerRemoval.leaversGone(s).isPresent()) {

@@ -45,7 +45,7 @@ class AllocationsTest {
 
     // Then
     assertThat(other).isEqualTo(free ? Optional.empty() : Optional.of("first"));
-    assertThat(numbers("second").own().isPresent()).isEqualTo(free);
+    assertThat(numbers("second").slots().own().isPresent()).isEqualTo(free);
   }
 
   @Test
@@ -80,8 +80,8 @@ class AllocationsTest {
         numbers("main", config("a", text), config("b", "{\"slot\":0,\"instances\":{}}"));
 
     // Then
-    assertThat(numbers.others()).containsKey("b");
-    assertThat(numbers.others().containsKey("a")).isEqualTo(why == null);
+    assertThat(numbers.slots().others()).containsKey("b");
+    assertThat(numbers.slots().others().containsKey("a")).isEqualTo(why == null);
     if (why != null) {
       assertThat(numbers.damaged().get("a"))
           .contains("mainstay.dev/allocation of ConfigMap mainstay-a-vip is damaged", why);
@@ -106,7 +106,7 @@ class AllocationsTest {
             config("deleted", "{\"slot\":1,\"instances\":{}}"));
 
     // Then
-    assertThat(numbers.others()).containsOnlyKeys("living", "deleted");
+    assertThat(numbers.slots().others()).containsOnlyKeys("living", "deleted");
     assertThat(numbers.leftovers().names()).containsExactly("deleted");
   }
 

@@ -35,13 +35,9 @@ class RemoverTest {
             "main",
             "mainstay-system",
             0,
-            "lb",
             "vip",
-            true,
-            100,
             Map.of(),
             Set.of(),
-            "",
             List.of(),
             9430,
             Layout.KUBEADM);

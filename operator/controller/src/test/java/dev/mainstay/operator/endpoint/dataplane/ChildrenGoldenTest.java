@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cases: {@code operator/golden/children/{case}}. */
 class ChildrenGoldenTest {
+  private static final LbDaemonSet.Settings LB =
+      new LbDaemonSet.Settings("mainstay/dataplane:dev", 8000, "abcdef0123");
   private static final ChildSettings SETTINGS =
       settings(
           Map.of("node-role.kubernetes.io/control-plane", ""),
@@ -38,11 +40,11 @@ class ChildrenGoldenTest {
     Map<String, HasMetadata> objects =
         Map.of(
             "lb-a.yaml",
-                LbDaemonSet.of(SETTINGS, Twin.A, "mainstay-main-lb-0123456789", "0123456789"),
+                LbDaemonSet.of(SETTINGS, LB, Twin.A, "mainstay-main-lb-0123456789", "0123456789"),
             "lb-b.yaml",
-                LbDaemonSet.of(SETTINGS, Twin.B, "mainstay-main-lb-0123456789", "0123456789"),
+                LbDaemonSet.of(SETTINGS, LB, Twin.B, "mainstay-main-lb-0123456789", "0123456789"),
             "vip.yaml", VipDaemonSet.of(SETTINGS),
-            "lb-config.yaml", ConfigMaps.loadBalancer(SETTINGS, "# lb\n"),
+            "lb-config.yaml", LbDaemonSet.config(SETTINGS, "# lb\n"),
             "vip-config.yaml", ConfigMaps.vip(SETTINGS, vrrp, "{\"slot\":0}"));
 
     // Then
@@ -56,24 +58,24 @@ class ChildrenGoldenTest {
   void usesThePortsOfItsSlotAndThePullSecrets() throws IOException {
     // Given
     Golden golden = Golden.of("children", "slot-2-with-pull-secret");
+    var large =
+        new LbDaemonSet.Settings(
+            "registry.example.com/mainstay/dataplane:1.2.4", 40000, "0123abcdef");
     var settings =
         new ChildSettings(
             "edge",
             "mainstay-system",
             2,
-            "registry.example.com/mainstay/dataplane:1.2.4",
             "registry.example.com/mainstay/dataplane:1.2.3",
-            true,
-            40000,
             Map.of("role", "cp"),
             Set.of(),
-            "0123abcdef",
             List.of("pull"),
             9430,
             Layout.KUBEADM);
 
     // When
-    DaemonSet lb = LbDaemonSet.of(settings, Twin.B, "mainstay-edge-lb-0123456789", "0123456789");
+    DaemonSet lb =
+        LbDaemonSet.of(settings, large, Twin.B, "mainstay-edge-lb-0123456789", "0123456789");
     DaemonSet vip = VipDaemonSet.of(settings);
 
     // Then
@@ -119,7 +121,7 @@ class ChildrenGoldenTest {
   @Test
   void daemonSetsHaveNoOwner() {
     for (DaemonSet set :
-        List.of(LbDaemonSet.of(SETTINGS, Twin.A, "c", "h"), VipDaemonSet.of(SETTINGS))) {
+        List.of(LbDaemonSet.of(SETTINGS, LB, Twin.A, "c", "h"), VipDaemonSet.of(SETTINGS))) {
       assertThat(set.getMetadata().getOwnerReferences()).isEmpty();
     }
   }
@@ -128,7 +130,7 @@ class ChildrenGoldenTest {
   @Test
   void loadBalancersDeclareNoPorts() {
     for (Twin twin : Twin.values()) {
-      DaemonSet set = LbDaemonSet.of(SETTINGS, twin, "c", "h");
+      DaemonSet set = LbDaemonSet.of(SETTINGS, LB, twin, "c", "h");
       assertThat(set.getSpec().getTemplate().getSpec().getContainers())
           .allSatisfy(container -> assertThat(container.getPorts()).isEmpty());
     }
@@ -137,10 +139,10 @@ class ChildrenGoldenTest {
   @Test
   void podsCarryTheHashOfTheirTemplateWithoutItsNodes() {
     // Given
-    DaemonSet set = LbDaemonSet.of(SETTINGS, Twin.A, "c", "h");
+    DaemonSet set = LbDaemonSet.of(SETTINGS, LB, Twin.A, "c", "h");
 
     // When
-    Workload workload = Workload.of(set, ConfigMaps.loadBalancer(SETTINGS, "# lb\n"));
+    Workload workload = Workload.of(set, LbDaemonSet.config(SETTINGS, "# lb\n"));
 
     // Then
     set.getSpec().getTemplate().getSpec().setAffinity(null);
@@ -161,12 +163,8 @@ class ChildrenGoldenTest {
         "mainstay-system",
         0,
         "mainstay/dataplane:dev",
-        "mainstay/dataplane:dev",
-        true,
-        8000,
         selector,
         seated,
-        "abcdef0123",
         List.of(),
         9430,
         layout);

@@ -17,6 +17,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.AgentFacts;
 import dev.mainstay.operator.endpoint.plan.NodeFacts.Nic;
+import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.RolloutState;
 import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -41,12 +42,8 @@ class KubeVipProviderTest {
           "mainstay-system",
           0,
           "mainstay/mainstay:dev",
-          "mainstay/mainstay:dev",
-          false,
-          8000,
           Map.of(),
           Set.of(),
-          "abcdef0123",
           List.of(),
           9430,
           Layout.KUBEADM);
@@ -155,12 +152,12 @@ class KubeVipProviderTest {
             "cp-2", List.of("cp-1"), List.of("198.51.100.100"), "Requested", "", null, null, null);
 
     // When
-    Optional<Step> step = provider.release(state(texts, Group.nodes(plan, texts)), run);
+    Optional<Step> step = provider.release("main", state(texts, Group.nodes(plan, texts)), run);
 
     // Then
     assertThat(step)
         .contains(
-            new Step.PassLeases(
+            new PassLeases(
                 Map.of("mainstay-main-vip-1", Map.of("cp-1", "vip-1-eth1 of cp-1")),
                 "cp-2",
                 15,
@@ -193,7 +190,7 @@ class KubeVipProviderTest {
                                     "")))
             .toList();
     return new RolloutState(
-        "main",
+        "ControlPlaneEndpoint main",
         Map.of(),
         Map.of(),
         Set.of(),

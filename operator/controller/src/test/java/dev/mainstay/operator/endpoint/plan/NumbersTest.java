@@ -30,7 +30,7 @@ class NumbersTest {
     Map<Integer, String> tried = port == 0 ? ALL_FREE : Map.of(port, "cp-2", 9450, "");
 
     // When
-    Allocation allocation = numbers(null, given, Map.of(), NONE).allocation(tried);
+    Allocation allocation = numbers(null, given, Map.of(), NONE).slots().allocation(tried);
 
     // Then
     assertThat(allocation).isEqualTo(new Allocation(slot, Map.of()));
@@ -44,8 +44,7 @@ class NumbersTest {
 
     // When
     Allocation allocation =
-        new Numbers("main", Optional.empty(), lost, given(given), Map.of(), NONE)
-            .allocation(ALL_FREE);
+        new SlotAllocator(Optional.empty(), lost, given(given)).allocation(ALL_FREE);
 
     // Then
     assertThat(allocation.slot()).isEqualTo(slot);
@@ -53,9 +52,9 @@ class NumbersTest {
 
   @Test
   void onlyPortsOfFreeSlotsAreTriedAndOnlyForNewEndpoint() {
-    assertThat(numbers(null, "0234567", Map.of(), NONE).portsToTry())
+    assertThat(numbers(null, "0234567", Map.of(), NONE).slots().portsToTry())
         .containsExactly(9450, 9451, 9452, 9453, 9454, 9455, 9456, 9457, 9458, 9459);
-    assertThat(numbers(allocation(0, VIP), "1", Map.of(), NONE).portsToTry()).isEmpty();
+    assertThat(numbers(allocation(0, VIP), "1", Map.of(), NONE).slots().portsToTry()).isEmpty();
   }
 
   @ParameterizedTest(name = "has {0}, another is damaged {1}, ports tried {2}: {3}")
@@ -134,7 +133,10 @@ class NumbersTest {
   private static Numbers numbers(
       @Nullable Allocation own, String slots, Map<String, String> damaged, Leftovers leftovers) {
     return new Numbers(
-        "main", Optional.ofNullable(own), Optional.empty(), given(slots), damaged, leftovers);
+        "main",
+        new SlotAllocator(Optional.ofNullable(own), Optional.empty(), given(slots)),
+        damaged,
+        leftovers);
   }
 
   private static Map<String, Allocation> given(String slots) {

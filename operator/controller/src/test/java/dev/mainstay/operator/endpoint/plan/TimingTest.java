@@ -21,7 +21,7 @@ class TimingTest {
   void timesFollowFromProfile(
       Profile profile, int advertisement, int takeover, int conditionDelay) {
     // When
-    Timing timing = Timing.of(profile);
+    Timing timing = SpecValues.timing(profile);
 
     // Then
     assertThat(timing.advertisementMillis()).isEqualTo(advertisement);
@@ -83,6 +83,6 @@ class TimingTest {
   }
 
   private static Timing any(Random random) {
-    return Timing.of(PROFILES.get(random.nextInt(PROFILES.size())));
+    return SpecValues.timing(PROFILES.get(random.nextInt(PROFILES.size())));
   }
 }

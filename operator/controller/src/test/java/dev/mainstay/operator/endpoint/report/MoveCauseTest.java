@@ -11,7 +11,8 @@ import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
@@ -83,7 +84,7 @@ class MoveCauseTest {
         Specs.with("failover: {preempt: %s}".formatted(preempt)),
         0,
         List.of(),
-        List.of(new EndpointPlan.Instance(VIP, 51, candidates)),
+        List.of(new VrrpPlan.Instance(VIP, 51, candidates)),
         new Allocation(0, Map.of()));
   }
 }

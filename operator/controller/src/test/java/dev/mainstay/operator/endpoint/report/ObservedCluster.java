@@ -16,7 +16,8 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Candidate;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan;
+import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Step;
@@ -222,7 +223,7 @@ final class ObservedCluster {
             certificates.put(node, Set.of(VIP, ip(address)));
           }
         });
-    var instance = new EndpointPlan.Instance(VIP, 51, candidates);
+    var instance = new VrrpPlan.Instance(VIP, 51, candidates);
     var plan =
         new EndpointPlan("main", spec, 0, backends, List.of(instance), new Allocation(0, Map.of()));
     String named = holders.isEmpty() ? null : holders.getLast();

@@ -4,15 +4,12 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step.Apply;
 import dev.mainstay.operator.endpoint.rollout.Step.Done;
-import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
-import dev.mainstay.operator.endpoint.rollout.Step.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Step.Remove;
 import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
@@ -176,7 +173,7 @@ final class FakeCluster {
     Map<String, String> vrrp = new HashMap<>();
     candidates.forEach(n -> vrrp.put(n, texts.getOrDefault(n, text(n))));
     return new RolloutState(
-        "main",
+        "ControlPlaneEndpoint main",
         wanted,
         templates,
         damaged,
@@ -223,7 +220,7 @@ final class FakeCluster {
     older = status;
     status = decision.status();
     recording = decision.run().isPresent() && !decision.recorded();
-    return SwitchoverSteps.next(state, decision, step, new KeepalivedProvider());
+    return SwitchoverSteps.next(state, decision, step, run -> Optional.empty());
   }
 
   private Candidate candidate(RolloutState state, String node) {
@@ -263,8 +260,7 @@ final class FakeCluster {
         }
       }
       case Remove r -> throw new AssertionError("everything is wanted");
-      case EndPredecessor e -> throw new AssertionError("there was no other provider");
-      case PassLeases p -> throw new AssertionError("keepalived has no Lease");
+      case Step.Other o -> throw new AssertionError("only keepalived runs");
       case HandOver h -> assertThat(status.run().endedAt()).isNull();
       case Wait w -> {}
       case Stop s -> {}

@@ -69,13 +69,9 @@ class LeaversTest {
         "main",
         "mainstay-system",
         0,
-        "lb",
         "vip",
-        false,
-        8000,
         Map.of(),
         Set.of(seated),
-        "",
         List.of(),
         9430,
         Layout.KUBEADM);

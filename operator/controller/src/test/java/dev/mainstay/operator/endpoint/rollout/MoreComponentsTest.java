@@ -125,7 +125,7 @@ class MoreComponentsTest {
     Map<String, String> texts = new TreeMap<>();
     NODES.forEach(node -> texts.put(node, TEXT));
     return new RolloutState(
-        "main",
+        "ControlPlaneEndpoint main",
         wanted,
         templates,
         Set.of(),

@@ -119,7 +119,7 @@ final class NetworkedCluster {
         }
       }
       case Step.Remove r -> remove(r.component());
-      case Step.EndPredecessor e -> e.components().forEach(this::remove);
+      case EndPredecessor e -> e.components().forEach(this::remove);
       case Step.ReplacePod r -> {
         wanted.forEach(network -> assertThat(interrupts(r, network)).as("%s", r).isFalse());
         nodes.start(r.component(), r.node(), templates.get(r.component()));
@@ -132,7 +132,7 @@ final class NetworkedCluster {
               .forEach(network -> pass(network, w.node()));
         }
       }
-      case Step.PassLeases p -> p.pods().forEach((lease, pods) -> pass(lease, pods.keySet(), p));
+      case PassLeases p -> p.pods().forEach((lease, pods) -> pass(lease, pods.keySet(), p));
       default -> assertThat(step.isPassive() || step instanceof Step.HandOver).isTrue();
     }
   }
@@ -148,7 +148,7 @@ final class NetworkedCluster {
         && !nodes.split.contains(network);
   }
 
-  private void pass(String lease, Set<String> from, Step.PassLeases step) {
+  private void pass(String lease, Set<String> from, PassLeases step) {
     int network = Integer.parseInt(lease.substring(lease.lastIndexOf('-') + 1));
     String holder = nodes.elected.get(network);
     if (from.contains(holder)) {

@@ -7,7 +7,6 @@ import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
 import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
 import dev.mainstay.operator.endpoint.rollout.Step.Apply;
-import dev.mainstay.operator.endpoint.rollout.Step.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.Step.Wait;
 import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -165,7 +164,7 @@ class ProviderChangeTest {
     }
     return Rollout.next(
         new RolloutState(
-            "main",
+            "ControlPlaneEndpoint main",
             wantedTemplates,
             templates,
             Set.of(),

@@ -221,7 +221,7 @@ class RolloutSafetyTest {
     }
     Set<String> known = rarely(random) ? Set.of() : holders;
     return new RolloutState(
-        "main",
+        "ControlPlaneEndpoint main",
         wantedTemplates,
         templates,
         Set.of(),

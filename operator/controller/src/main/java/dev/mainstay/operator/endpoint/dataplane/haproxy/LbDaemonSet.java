@@ -7,11 +7,15 @@ import static dev.mainstay.operator.endpoint.dataplane.Operand.only;
 import static dev.mainstay.operator.endpoint.dataplane.Operand.readOnly;
 
 import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
+import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.dataplane.Operand;
 import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -68,12 +72,37 @@ public final class LbDaemonSet {
   private LbDaemonSet() {}
 
   /**
+   * What only the pods of the load balancers need.
+   *
+   * @param maxConnections maximum of one HAProxy process; determines its memory limit
+   * @param caHash hash of the certificate authorities that the load balancers trust
+   */
+  public record Settings(String image, int maxConnections, String caHash) {}
+
+  /**
+   * Configuration of the load balancers. It never changes. A new text gets a new name, and the old
+   * ConfigMap is kept while a pod or a template names it.
+   */
+  public static ConfigMap config(ChildSettings settings, String haproxyCfg) {
+    String hash = ConfigHash.of(haproxyCfg);
+    return new ConfigMapBuilder()
+        .withMetadata(
+            ConfigMaps.metadata(settings, Names.loadBalancerConfig(settings.endpoint(), hash), "lb")
+                .addToAnnotations(Labels.CONFIG_HASH, hash)
+                .build())
+        .withData(Map.of("haproxy.cfg", haproxyCfg))
+        .withImmutable(true)
+        .build();
+  }
+
+  /**
    * The DaemonSet as it is applied.
    *
    * @param configMapName ConfigMap with the key {@code haproxy.cfg}
    * @param hash of that text
    */
-  public static DaemonSet of(ChildSettings settings, Twin twin, String configMapName, String hash) {
+  public static DaemonSet of(
+      ChildSettings settings, Settings lb, Twin twin, String configMapName, String hash) {
     int healthPort = twin.healthPort(new PortSlot(settings.slot()));
     List<EnvVar> env =
         List.of(
@@ -86,15 +115,15 @@ public final class LbDaemonSet {
     PodSpecBuilder pod =
         new PodSpecBuilder()
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-            .withInitContainers(check(settings, env, mounts))
-            .withContainers(haproxy(settings, env, mounts, healthPort))
+            .withInitContainers(check(lb, env, mounts))
+            .withContainers(haproxy(lb, env, mounts, healthPort))
             .withVolumes(
                 configMap("config", configMapName), configMap("ca", "kube-root-ca.crt"), token());
     return Operand.daemonSet(
         settings,
         Names.loadBalancer(settings.endpoint(), twin.text),
         twin.component.text(),
-        Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, settings.caHash()),
+        Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, lb.caHash()),
         pod);
   }
 
@@ -117,11 +146,10 @@ public final class LbDaemonSet {
    * Checks the configuration. If HAProxy refuses it, the pod does not start, and the other load
    * balancer goes on serving.
    */
-  private static Container check(
-      ChildSettings settings, List<EnvVar> env, List<VolumeMount> mounts) {
+  private static Container check(Settings lb, List<EnvVar> env, List<VolumeMount> mounts) {
     return new ContainerBuilder()
         .withName("check")
-        .withImage(settings.loadBalancerImage())
+        .withImage(lb.image())
         .withImagePullPolicy("IfNotPresent")
         .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
         .withCommand("/usr/local/bin/lb-entrypoint.sh", "check")
@@ -133,10 +161,10 @@ public final class LbDaemonSet {
   }
 
   private static Container haproxy(
-      ChildSettings settings, List<EnvVar> env, List<VolumeMount> mounts, int healthPort) {
+      Settings lb, List<EnvVar> env, List<VolumeMount> mounts, int healthPort) {
     return new ContainerBuilder()
         .withName("haproxy")
-        .withImage(settings.loadBalancerImage())
+        .withImage(lb.image())
         .withImagePullPolicy("IfNotPresent")
         .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
         .withCommand("/usr/local/bin/lb-entrypoint.sh")
@@ -144,7 +172,7 @@ public final class LbDaemonSet {
         .withVolumeMounts(mounts)
         .addToVolumeMounts(readOnly(TOKEN_VOLUME, "/etc/mainstay/health-check"))
         .withSecurityContext(unprivileged())
-        .withResources(Operand.resources("50m", "64Mi", memoryLimit(settings)))
+        .withResources(Operand.resources("50m", "64Mi", memoryLimit(lb)))
         // The kubelet asks for the readiness as soon as the process has started.
         .withStartupProbe(
             new ProbeBuilder(get("/healthz", healthPort))
@@ -178,8 +206,8 @@ public final class LbDaemonSet {
    * Each connection may fill one buffer of 16 KiB for each direction, and needs some memory for
    * itself and its sockets.
    */
-  private static String memoryLimit(ChildSettings settings) {
-    int mebibytes = Math.max(1024, 256 + Math.ceilDiv(settings.maxConnections() * 40, 1024));
+  private static String memoryLimit(Settings lb) {
+    int mebibytes = Math.max(1024, 256 + Math.ceilDiv(lb.maxConnections() * 40, 1024));
     // The API server turns 1024Mi into 1Gi. The operator would take that for a change by somebody
     // else and apply the DaemonSet again and again.
     return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";

@@ -1,0 +1,22 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.operator.endpoint.plan.Component;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Delete the DaemonSets of the provider that the resource had before. Their pods have the virtual
+ * IPs until then. Repeated until the pods are gone.
+ */
+public record EndPredecessor(Set<Component> components) implements Step.Other {
+  public EndPredecessor {
+    components = Set.copyOf(components);
+  }
+
+  @Override
+  public String text() {
+    return "Ending %s, which has the virtual IPs until now."
+        .formatted(
+            components.stream().map(Component::text).sorted().collect(Collectors.joining(", ")));
+  }
+}
