@@ -2,12 +2,12 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
+import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.time.Instant;

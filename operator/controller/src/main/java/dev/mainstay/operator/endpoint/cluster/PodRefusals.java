@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;

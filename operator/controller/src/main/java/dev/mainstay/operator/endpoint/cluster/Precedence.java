@@ -1,12 +1,12 @@
 package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
-import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
+import dev.mainstay.operator.vrrp.plan.Component;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NodeAffinity;

@@ -5,13 +5,13 @@ import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Allocation;
-import dev.mainstay.operator.endpoint.plan.NodeFacts;
-import dev.mainstay.operator.endpoint.plan.Placement;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.Placement;
+import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

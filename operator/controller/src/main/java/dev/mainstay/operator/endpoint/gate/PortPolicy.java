@@ -1,14 +1,14 @@
 package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.plan.NodeFacts;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,8 +2,6 @@ package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.NodeFacts;
-import dev.mainstay.operator.endpoint.plan.VirtualAddress;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -11,6 +9,8 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

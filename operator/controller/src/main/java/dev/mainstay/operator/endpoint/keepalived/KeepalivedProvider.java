@@ -2,11 +2,11 @@ package dev.mainstay.operator.endpoint.keepalived;
 
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.vrrp.plan.Component;
 import java.util.Map;
 import java.util.Set;
 

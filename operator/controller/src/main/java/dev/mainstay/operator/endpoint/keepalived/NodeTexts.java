@@ -2,9 +2,10 @@ package dev.mainstay.operator.endpoint.keepalived;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.Timing;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.vrrp.dataplane.KeepalivedInstances;
+import dev.mainstay.operator.vrrp.plan.Timing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-/** Moves the virtual IPs between the nodes: keepalived, its configuration and its pods. Pure. */
+/** The provider that lets the package vrrp move the virtual IPs. Pure. */
 @NullMarked
 package dev.mainstay.operator.endpoint.keepalived;
 

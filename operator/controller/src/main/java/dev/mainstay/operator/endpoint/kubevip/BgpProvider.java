@@ -1,18 +1,18 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.api.v1alpha1.KubeVip.Peer;
-import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
+import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import java.util.ArrayList;

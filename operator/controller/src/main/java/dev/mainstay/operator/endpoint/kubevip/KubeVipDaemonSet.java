@@ -1,19 +1,19 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.field;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.field;
 
-import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
-import dev.mainstay.operator.endpoint.dataplane.NodeAgent;
-import dev.mainstay.operator.endpoint.dataplane.Operand;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
+import dev.mainstay.operator.vrrp.dataplane.Operand;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
+import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;

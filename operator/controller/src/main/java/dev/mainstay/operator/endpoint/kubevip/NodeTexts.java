@@ -4,14 +4,14 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.address;
 
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

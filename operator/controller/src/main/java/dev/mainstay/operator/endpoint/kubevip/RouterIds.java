@@ -1,11 +1,11 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
-import dev.mainstay.operator.endpoint.dataplane.Operand;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Names;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
+import dev.mainstay.operator.vrrp.dataplane.Operand;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.Timing;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

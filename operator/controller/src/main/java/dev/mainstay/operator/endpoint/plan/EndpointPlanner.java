@@ -2,6 +2,9 @@ package dev.mainstay.operator.endpoint.plan;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -8,6 +8,8 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.SlotAllocator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,4 @@
-/**
- * Decides which nodes may hold which address, and with which priority. Pure functions of spec and
- * facts.
- */
+/** Turns the spec and the facts of an endpoint into what should run. Pure. */
 @NullMarked
 package dev.mainstay.operator.endpoint.plan;
 

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.rollout.Step;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Set;
 
 /** The conditions Ready, Reconciling and Stalled, which sum up the others. Pure. */

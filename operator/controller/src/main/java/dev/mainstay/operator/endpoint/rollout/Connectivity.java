@@ -2,11 +2,11 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.NodeFacts;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.plan.Component;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

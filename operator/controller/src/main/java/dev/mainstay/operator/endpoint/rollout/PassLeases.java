@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Map;
 import java.util.TreeSet;
 

@@ -1,13 +1,15 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
-import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.Workload;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

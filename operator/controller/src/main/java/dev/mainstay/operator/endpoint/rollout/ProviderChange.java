@@ -1,10 +1,14 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.Peers;
+import dev.mainstay.operator.vrrp.rollout.PodReplacement;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

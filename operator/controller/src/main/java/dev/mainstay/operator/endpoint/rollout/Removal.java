@@ -1,11 +1,11 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteConfigMaps;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteDaemonSets;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Release;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.RemoveConfigs;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Wait;
+import dev.mainstay.operator.vrrp.plan.Component;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,8 +1,13 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.Step.Done;
-import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.Adoption;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.Step.Done;
+import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
+import dev.mainstay.operator.vrrp.rollout.VrrpRollout;
+import dev.mainstay.operator.vrrp.rollout.WritesWhileContested;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

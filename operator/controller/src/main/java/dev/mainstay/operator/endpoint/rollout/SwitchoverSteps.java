@@ -1,12 +1,15 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
-import dev.mainstay.operator.endpoint.rollout.Step.Cause;
-import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.vrrp.rollout.Peers;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.Step.Cause;
+import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,7 +1,11 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.PodOutage;
+import dev.mainstay.operator.vrrp.rollout.PodReplacement;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Optional;
 
 /** Replaces the pods of an endpoint so that each node keeps a working load balancer. */

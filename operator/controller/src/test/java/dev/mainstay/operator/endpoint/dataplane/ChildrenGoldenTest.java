@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
-import dev.mainstay.operator.endpoint.keepalived.VipDaemonSet;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.testing.Golden;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
+import dev.mainstay.operator.vrrp.dataplane.VipDaemonSet;
+import dev.mainstay.operator.vrrp.dataplane.Workload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.utils.Serialization;

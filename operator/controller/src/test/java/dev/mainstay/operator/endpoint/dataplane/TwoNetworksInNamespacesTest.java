@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
-import dev.mainstay.operator.endpoint.plan.Allocation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.Timing;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.endpoint.plan.VrrpPlan.Instance;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.Timing;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

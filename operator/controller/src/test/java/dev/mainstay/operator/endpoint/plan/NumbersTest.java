@@ -3,11 +3,13 @@ package dev.mainstay.operator.endpoint.plan;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.plan.Allocation.Instance;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.Allocation.Instance;
+import dev.mainstay.operator.vrrp.plan.SlotAllocator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

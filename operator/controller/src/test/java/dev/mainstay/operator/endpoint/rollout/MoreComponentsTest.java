@@ -2,16 +2,18 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.plan.Component;
-import dev.mainstay.operator.endpoint.rollout.RolloutState.Node;
-import dev.mainstay.operator.endpoint.rollout.RolloutState.Pod;
-import dev.mainstay.operator.endpoint.rollout.Step.Apply;
-import dev.mainstay.operator.endpoint.rollout.Step.Done;
-import dev.mainstay.operator.endpoint.rollout.Step.HandOver;
-import dev.mainstay.operator.endpoint.rollout.Step.Remove;
-import dev.mainstay.operator.endpoint.rollout.Step.ReplacePod;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
+import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
+import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
+import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.Step.Apply;
+import dev.mainstay.operator.vrrp.rollout.Step.Done;
+import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
+import dev.mainstay.operator.vrrp.rollout.Step.Remove;
+import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

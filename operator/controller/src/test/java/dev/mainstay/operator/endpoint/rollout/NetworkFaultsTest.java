@@ -6,9 +6,10 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;

@@ -3,10 +3,10 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.Component;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

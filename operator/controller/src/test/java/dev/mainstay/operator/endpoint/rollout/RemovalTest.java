@@ -2,12 +2,12 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteConfigMaps;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.DeleteDaemonSets;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Release;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.RemoveConfigs;
 import dev.mainstay.operator.endpoint.rollout.Removal.Action.Wait;
+import dev.mainstay.operator.vrrp.plan.Component;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

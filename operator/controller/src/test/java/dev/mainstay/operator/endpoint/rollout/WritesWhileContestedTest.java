@@ -3,10 +3,11 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.endpoint.rollout.RolloutTest.formed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.endpoint.rollout.Step.Wait;
-import dev.mainstay.operator.endpoint.rollout.Step.WriteConfig;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

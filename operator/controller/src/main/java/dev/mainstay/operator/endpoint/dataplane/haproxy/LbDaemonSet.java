@@ -1,19 +1,19 @@
 package dev.mainstay.operator.endpoint.dataplane.haproxy;
 
-import static dev.mainstay.operator.endpoint.dataplane.Operand.configMap;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.env;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.field;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.only;
-import static dev.mainstay.operator.endpoint.dataplane.Operand.readOnly;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.configMap;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.field;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.only;
+import static dev.mainstay.operator.vrrp.dataplane.Operand.readOnly;
 
-import dev.mainstay.operator.endpoint.dataplane.ChildSettings;
-import dev.mainstay.operator.endpoint.dataplane.ConfigMaps;
-import dev.mainstay.operator.endpoint.dataplane.Operand;
-import dev.mainstay.operator.endpoint.plan.Component;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
+import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
+import dev.mainstay.operator.vrrp.dataplane.Operand;
+import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;

@@ -1,0 +1,189 @@
+package dev.mainstay.operator.vrrp.dataplane;
+
+import dev.mainstay.operator.kube.Labels;
+import io.fabric8.kubernetes.api.model.Capabilities;
+import io.fabric8.kubernetes.api.model.CapabilitiesBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Parts that the DaemonSets share.
+ *
+ * <p>They have no owner references, because deleting the resource must not remove the address. They
+ * have no zero values and no empty lists, because the API server drops them. The operator would see
+ * a difference and apply the DaemonSet again and again.
+ */
+public final class Operand {
+  /** A pod that runs an older template keeps running until the operator replaces it. */
+  private static final String ON_DELETE = "OnDelete";
+
+  /**
+   * With this setting Kubernetes keeps the end of a failed container's log, so the resource can
+   * show it.
+   */
+  public static final String LOG_ON_ERROR = "FallbackToLogsOnError";
+
+  private Operand() {}
+
+  /** {@code annotations}: of the pod; if one changes, the pod is replaced. */
+  public static DaemonSet daemonSet(
+      ChildSettings settings,
+      String name,
+      String component,
+      Map<String, String> annotations,
+      PodSpecBuilder pod) {
+    Map<String, String> labels = new TreeMap<>(Labels.operand(settings.endpoint(), component));
+    pod.withHostNetwork(true)
+        // The pods resolve no names, and they start before the cluster's DNS.
+        .withDnsPolicy("Default")
+        .withPriorityClassName("system-node-critical")
+        .withAutomountServiceAccountToken(false)
+        .withEnableServiceLinks(false)
+        .withNewAffinity()
+        .withNewNodeAffinity()
+        .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+        .withNodeSelectorTerms(places(settings))
+        .endRequiredDuringSchedulingIgnoredDuringExecution()
+        .endNodeAffinity()
+        .endAffinity()
+        .addNewToleration()
+        .withOperator("Exists")
+        .endToleration();
+    for (String secret : settings.pullSecrets()) {
+      pod.addToImagePullSecrets(new LocalObjectReference(secret));
+    }
+    return new DaemonSetBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withNamespace(settings.namespace())
+        .withLabels(labels)
+        .withAnnotations(Map.of(Labels.SEATED, String.join(",", new TreeSet<>(settings.seated()))))
+        .endMetadata()
+        .withNewSpec()
+        .withNewSelector()
+        .withMatchLabels(
+            new TreeMap<>(
+                Map.of(Labels.ENDPOINT, settings.endpoint(), Labels.COMPONENT, component)))
+        .endSelector()
+        .withNewUpdateStrategy()
+        .withType(ON_DELETE)
+        .endUpdateStrategy()
+        .withNewTemplate()
+        .withNewMetadata()
+        .withLabels(labels)
+        .withAnnotations(new TreeMap<>(annotations))
+        .endMetadata()
+        .withSpec(pod.build())
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /**
+   * The selected nodes, plus the nodes that run VRRP, listed by name. With a node selector alone, a
+   * node that loses its label would lose all its pods at once, even the holder.
+   */
+  private static List<NodeSelectorTerm> places(ChildSettings settings) {
+    List<NodeSelectorTerm> places = new ArrayList<>();
+    Map<String, String> labels = settings.nodeSelector();
+    if (labels != null) {
+      places.add(selected(labels));
+    }
+    for (String node : new TreeSet<>(settings.seated())) {
+      places.add(
+          new NodeSelectorTermBuilder()
+              .addNewMatchField()
+              .withKey("metadata.name")
+              .withOperator("In")
+              .withValues(node)
+              .endMatchField()
+              .build());
+    }
+    return places;
+  }
+
+  private static NodeSelectorTerm selected(Map<String, String> labels) {
+    var selected = new NodeSelectorTermBuilder();
+    if (labels.isEmpty()) {
+      selected
+          .addNewMatchExpression()
+          .withKey(Labels.CONTROL_PLANE)
+          .withOperator("Exists")
+          .endMatchExpression();
+    }
+    new TreeMap<>(labels)
+        .forEach(
+            (key, value) ->
+                selected
+                    .addNewMatchExpression()
+                    .withKey(key)
+                    .withOperator("In")
+                    .withValues(value)
+                    .endMatchExpression());
+    return selected.build();
+  }
+
+  public static EnvVar env(String name, String value) {
+    return new EnvVarBuilder().withName(name).withValue(value).build();
+  }
+
+  public static EnvVar field(String name, String path) {
+    return new EnvVarBuilder()
+        .withName(name)
+        .withNewValueFrom()
+        .withNewFieldRef()
+        .withApiVersion("v1")
+        .withFieldPath(path)
+        .endFieldRef()
+        .endValueFrom()
+        .build();
+  }
+
+  public static VolumeMount readOnly(String volume, String path) {
+    return new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build();
+  }
+
+  public static Volume configMap(String volume, String configMap) {
+    return new VolumeBuilder()
+        .withName(volume)
+        .withNewConfigMap()
+        .withName(configMap)
+        .withDefaultMode(READABLE)
+        .endConfigMap()
+        .build();
+  }
+
+  public static Capabilities only(String... capabilities) {
+    var builder = new CapabilitiesBuilder().withDrop("ALL");
+    return capabilities.length == 0 ? builder.build() : builder.withAdd(capabilities).build();
+  }
+
+  public static ResourceRequirements resources(String cpu, String memory, String memoryLimit) {
+    return new ResourceRequirementsBuilder()
+        .addToRequests("cpu", new Quantity(cpu))
+        .addToRequests("memory", new Quantity(memory))
+        .addToLimits("memory", new Quantity(memoryLimit))
+        .build();
+  }
+
+  /** File mode 0644, the default of the API server. */
+  public static final int READABLE = 420;
+}

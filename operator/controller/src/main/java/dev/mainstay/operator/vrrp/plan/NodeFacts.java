@@ -1,0 +1,62 @@
+package dev.mainstay.operator.vrrp.plan;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Known facts about one selected node.
+ *
+ * @param name the Node's name, a DNS subdomain
+ * @param address the Node's InternalIP (IPv4); null while the Node object names none
+ * @param cordoned whether its Node is unschedulable, which usually means that it will be drained
+ *     soon
+ * @param agent the last report of its agent; empty if it has never reported
+ */
+public record NodeFacts(
+    String name, @Nullable IpAddress address, boolean cordoned, Optional<AgentFacts> agent) {
+  /**
+   * Network interfaces and listening TCP ports below 30000, as the node's own kernel gives them.
+   */
+  public record AgentFacts(List<Nic> interfaces, List<Integer> listening) {
+    public AgentFacts {
+      interfaces = List.copyOf(interfaces);
+      listening = List.copyOf(listening);
+    }
+  }
+
+  /** {@code addresses}: CIDR notation, such as 192.0.2.11/24; virtual IPs are among them as /32. */
+  public record Nic(String name, List<IpPrefix> addresses) {
+    /** Names that can be written into a configuration. The kernel also allows other names. */
+    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,14}");
+
+    public Nic {
+      addresses = List.copyOf(addresses);
+    }
+
+    /** Whether its name can be written into a configuration. */
+    boolean usable() {
+      return NAME.matcher(name).matches();
+    }
+
+    /** Whether this is one of its addresses, with any prefix length. */
+    boolean has(@Nullable IpAddress address) {
+      return addresses.stream().anyMatch(cidr -> cidr.address().equals(address));
+    }
+
+    /**
+     * Prefix length of the interface's smallest subnet that contains the address; empty if there is
+     * none.
+     */
+    OptionalInt prefixOf(IpAddress address) {
+      return addresses.stream()
+          .filter(cidr -> !cidr.isHost() && cidr.contains(address))
+          .mapToInt(IpPrefix::length)
+          .max();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.mainstay.operator.vrrp.plan;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The interface on which a node has a virtual IP, and the node's own address there from which it
+ * sends VRRP. Pure.
+ *
+ * <p>The address must belong to the interface. If a VRRP packet has the address of another
+ * interface, a receiver with {@code rp_filter=1} or {@code arp_ignore=1} drops it. The nodes would
+ * then not hear each other, and all of them would hold the virtual IP.
+ *
+ * @param iface name of the interface
+ * @param source IPv4 address of the node on that interface
+ */
+public record Placement(String iface, IpAddress source) {
+
+  /**
+   * Finds the place in the subnets of one node; empty if its agent never reported, if no interface
+   * is suitable, or if the interface has no address of the node.
+   *
+   * @param virtualIps all virtual IPs of the resource; none of them is the node's own address, even
+   *     if somebody added it by hand
+   */
+  public static Optional<Placement> of(
+      NodeFacts node, VirtualAddress vip, Collection<IpAddress> virtualIps) {
+    return interfaceFor(node, vip)
+        .flatMap(
+            nic ->
+                source(node, nic, vip.address(), virtualIps)
+                    .map(source -> new Placement(nic.name(), source)));
+  }
+
+  /**
+   * The interface that the spec names. If it names none, the interface whose subnet contains the
+   * address; if there are several, the one with the longest prefix, because the kernel routes
+   * packets there.
+   */
+  public static Optional<Nic> interfaceFor(NodeFacts node, VirtualAddress vip) {
+    Stream<Nic> usable = interfaces(node).filter(Nic::usable);
+    return vip.iface() != null
+        ? usable.filter(nic -> nic.name().equals(vip.iface())).findFirst()
+        : nearest(node, usable, vip.address());
+  }
+
+  /** The interface in the address's subnet whose name cannot be written into a configuration. */
+  public static Optional<Nic> unusableFor(NodeFacts node, IpAddress address) {
+    return nearest(node, interfaces(node).filter(nic -> !nic.usable()), address);
+  }
+
+  private static Optional<Nic> nearest(NodeFacts node, Stream<Nic> nics, IpAddress address) {
+    return nics.filter(nic -> nic.prefixOf(address).isPresent())
+        .min(
+            Comparator.<Nic>comparingInt(nic -> -nic.prefixOf(address).orElse(0))
+                .thenComparing(nic -> !nic.has(node.address())));
+  }
+
+  /**
+   * The InternalIP if the interface has it, because the other nodes can reach it. Otherwise an
+   * address in the virtual IP's subnet.
+   */
+  private static Optional<IpAddress> source(
+      NodeFacts node, Nic nic, IpAddress address, Collection<IpAddress> virtualIps) {
+    IpAddress internal = node.address();
+    if (internal != null && nic.has(internal)) {
+      return Optional.of(internal);
+    }
+    // Among equal addresses min() returns the first one. The kernel lists the primary address
+    // first.
+    return nic.addresses().stream()
+        .filter(cidr -> !cidr.isHost() && cidr.address().family() == address.family())
+        .filter(cidr -> !virtualIps.contains(cidr.address()))
+        .min(Comparator.comparing(cidr -> !cidr.contains(address)))
+        .map(IpPrefix::address);
+  }
+
+  private static Stream<Nic> interfaces(NodeFacts node) {
+    return node.agent().stream().flatMap(agent -> agent.interfaces().stream());
+  }
+}

@@ -1,0 +1,128 @@
+package dev.mainstay.operator.vrrp.rollout;
+
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.Step.Cause;
+import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
+import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Ends VRRP on a node that leaves, or that has to join again with another address. */
+final class PeerRemoval {
+
+  private PeerRemoval() {}
+
+  static Optional<Step> leaversStopped(RolloutState s, boolean mayHandOver) {
+    // An empty plan never removes the last configuration. Only deleting the resource does.
+    if (s.wantedConfigs().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> leaver =
+        s.nodeConfigs().keySet().stream()
+            .filter(node -> !s.wantedConfigs().containsKey(node) || moved(s, node))
+            .sorted(s.holdersLast())
+            .findFirst();
+    Optional<Step> stays = leaver.flatMap(node -> mayNotMove(s, node));
+    if (stays.isPresent()) {
+      return stays;
+    }
+    // If other nodes also have all addresses of this node, there is nothing to hand over.
+    if (leaver.isEmpty() || !s.soleHolders().contains(leaver.get())) {
+      return leaver.map(RemoveConfig::new);
+    }
+    if (!mayHandOver) {
+      return Optional.empty(); // afterwards another node can take the addresses over
+    }
+    boolean relieved =
+        s.nodeConfigs().keySet().stream()
+            .anyMatch(
+                node ->
+                    !node.equals(leaver.get())
+                        && s.wantedConfigs().containsKey(node)
+                        && s.participates(node));
+    return Optional.of(
+        relieved
+            ? new HandOver(leaver.get(), Cause.LEAVING)
+            : new Wait(
+                EndpointReason.WAITING_FOR_KEEPALIVED,
+                "Node %s leaves, but no other node could take its virtual IP over."
+                    .formatted(leaver.get())));
+  }
+
+  /**
+   * Whether a virtual IP has another interface or source address on the node than in the node's
+   * configuration. The others would not accept the node's new address, and a holder that reloads
+   * with another interface drops the virtual IP. So the node leaves and joins again. A single node
+   * is updated in place, because no other node could hold the address.
+   */
+  private static boolean moved(RolloutState s, String node) {
+    if (s.nodeConfigs().size() < 2) {
+      return false;
+    }
+    NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
+    return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
+        .anyMatch(
+            wanted ->
+                written
+                    .vrrp(wanted.address())
+                    .filter(
+                        old ->
+                            !old.nic().equals(wanted.nic())
+                                || !old.source().equals(wanted.source()))
+                    .isPresent());
+  }
+
+  /**
+   * A node with another interface or address leaves only if it can join again, and no node joins
+   * while a member is down. If the node itself is down, its keepalived may still run, and the
+   * others would no longer know it.
+   */
+  private static Optional<Step> mayNotMove(RolloutState s, String node) {
+    return s.wantedConfigs().containsKey(node)
+        ? Peers.silent(s)
+            .map(
+                down ->
+                    new Wait(
+                        EndpointReason.WAITING_FOR_KEEPALIVED,
+                        ("Node %1$s has another interface or address than its keepalived knows."
+                                + " That is changed when node %2$s is back: repair it, or delete its"
+                                + " Node if it is gone for good.")
+                            .formatted(node, down)))
+        : Optional.empty(); // it is no longer selected
+  }
+
+  /**
+   * Waits until the keepalived of a node that leaves has ended. Until then the others keep it as a
+   * peer: otherwise they would send it no more advertisements, and it would take the address.
+   */
+  static Optional<Step> leaversGone(RolloutState s) {
+    Optional<String> node =
+        Stream.concat(
+                s.pods().stream()
+                    .filter(p -> p.component().equals(Component.VIP))
+                    .map(RolloutState.Pod::node)
+                    .filter(n -> !s.nodes().containsKey(n)),
+                s.nodes().entrySet().stream()
+                    .filter(n -> n.getValue().hasConfig())
+                    .map(Map.Entry::getKey)
+                    // A node that runs its wanted configuration does not leave. Somebody deleted
+                    // the configuration from the ConfigMap, and it will be restored.
+                    .filter(n -> !s.runs(n, Peers.wanted(s, n))))
+            .filter(n -> !s.nodeConfigs().containsKey(n))
+            .sorted()
+            .findFirst();
+    return node.map(
+        n ->
+            new Wait(
+                EndpointReason.WAITING_FOR_KEEPALIVED,
+                "keepalived of node %1$s, which leaves, has not ended yet, so the others still know it as"
+                        .formatted(n)
+                    + " a peer. If that lasts, look at the kubelet of %1$s, or power %1$s off and delete"
+                        .formatted(n)
+                    + " its Node."));
+  }
+}
