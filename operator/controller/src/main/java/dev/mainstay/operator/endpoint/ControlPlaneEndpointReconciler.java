@@ -100,12 +100,13 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
 
   public ControlPlaneEndpointReconciler(EndpointDependencies on) {
     this.on = on;
-    this.reporter = new Reporter(on.events(), on.clock());
     this.dataPlane =
         new DataPlane(on.namespace(), on.images(), on.pullSecrets(), on.ca(), on.pagePort());
+    this.reporter = new Reporter(on.events(), on.clock(), dataPlane::provider);
     this.allocations = new Allocations(on.json(), on.namespace());
     this.drift = new Drift(on.json());
-    this.applier = new Applier(on.client(), on.namespace(), on.json(), on.clock());
+    this.applier =
+        new Applier(on.client(), on.namespace(), on.json(), on.clock(), dataPlane::provider);
     this.removal = new Remover(on.client(), on.namespace(), on.events(), applier);
   }
 
@@ -244,7 +245,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     Optional<String> waiting =
         service.inUse()
             ? Optional.of("Removing: " + service.waiting())
-            : removal.step(seen, memory, dataPlane.settingsOnRemoval(seen));
+            : removal.step(
+                seen, memory, dataPlane.settingsOnRemoval(seen), dataPlane.running(seen));
     if (waiting.isEmpty()) {
       return UpdateControl.noUpdate();
     }

@@ -30,7 +30,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** What should run on the nodes: on each one keepalived and two HAProxy. */
+/**
+ * What should run on the nodes: two HAProxy and a provider. Only this class names the providers.
+ */
 final class DataPlane {
   private final String namespace;
   private final DataPlaneImages images;
@@ -62,13 +64,29 @@ final class DataPlane {
   Provider provider(ControlPlaneEndpointSpec spec) {
     return switch (spec.provider()) {
       case HAProxyKeepalived -> new KeepalivedProvider();
-      case KubeVip -> {
-        Bgp bgp = spec.kubeVip().bgp();
-        yield bgp == null
-            ? new KubeVipProvider(images.kubeVip(), spec.kubeVip().lease())
-            : new BgpProvider(images.kubeVip(), bgp);
-      }
+      case KubeVip -> kubeVip(spec);
     };
+  }
+
+  /** As {@link Provider.OfNode}. */
+  Provider provider(ControlPlaneEndpointSpec spec, String config) {
+    return config.isEmpty() || NodeConfig.read(config).runsVrrp()
+        ? new KeepalivedProvider()
+        : kubeVip(spec);
+  }
+
+  /** The one that moves them now. kube-vip counts as soon as an agent keeps an address for it. */
+  Provider running(Snapshot seen) {
+    return seen.runsFurther() || seen.keepsAddress()
+        ? kubeVip(seen.spec())
+        : new KeepalivedProvider();
+  }
+
+  private Provider kubeVip(ControlPlaneEndpointSpec spec) {
+    Bgp bgp = spec.kubeVip().bgp();
+    return bgp == null
+        ? new KubeVipProvider(images.kubeVip(), spec.kubeVip().lease())
+        : new BgpProvider(images.kubeVip(), bgp);
   }
 
   Rendering rendering(Snapshot seen, EndpointPlan plan) {

@@ -6,10 +6,10 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.rollout.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
+import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.protocol.config.ConfigHash;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
@@ -44,8 +44,15 @@ public final class Applier {
   private final ObjectMapper json;
   private final Clock clock;
   private final Leases leases;
+  private final Provider.OfNode providers;
 
-  public Applier(KubernetesClient client, String namespace, ObjectMapper json, Clock clock) {
+  public Applier(
+      KubernetesClient client,
+      String namespace,
+      ObjectMapper json,
+      Clock clock,
+      Provider.OfNode providers) {
+    this.providers = providers;
     this.clock = clock;
     this.client = client;
     this.namespace = namespace;
@@ -93,7 +100,7 @@ public final class Applier {
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
       case Step.WriteConfig w -> {
-        if (!NodeConfig.read(w.text()).runsVrrp()) {
+        if (providers.of(snapshot.spec(), w.text()).getsLeasesBack()) {
           leases.giveBack(snapshot.name());
         }
         writeConfigs(snapshot, settings, allocation, Map.of(w.node(), w.text()));

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.facts.Memory.Span;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
+import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.Removal;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
@@ -91,9 +92,11 @@ public final class Remover {
   /**
    * Does the next step for a resource that is being deleted.
    *
+   * @param running the provider that has the addresses now
    * @return what is being waited for; empty when nothing is left to do
    */
-  public Optional<String> step(Snapshot seen, Memory memory, ChildSettings settings) {
+  public Optional<String> step(
+      Snapshot seen, Memory memory, ChildSettings settings, Provider running) {
     ControlPlaneEndpoint endpoint = seen.endpoint();
     if (!endpoint.hasFinalizer(FINALIZER)) {
       return Optional.empty();
@@ -117,13 +120,12 @@ public final class Remover {
           "Removing: the server that ConfigMap %s names is being resolved."
               .formatted(NamedServer.KUBEADM));
     }
-    // Only keepalived's agent can leave an address where it is.
-    if (!kept(seen).isEmpty() && kubeVipMoves(seen)) {
+    if (!kept(seen).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
-          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and kube-vip would take it"
+          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and %s would take it"
                   + " away from the cluster. Set spec.deletionPolicy to Orphan, or let the cluster"
                   + " use another server first.")
-              .formatted(NamedServer.KUBEADM, IpAddress.join(", ", kept(seen))));
+              .formatted(NamedServer.KUBEADM, IpAddress.join(", ", kept(seen)), running.name()));
     }
     Removal.State state = state(seen, age);
     Removal.Action action = Removal.next(state);
@@ -152,11 +154,6 @@ public final class Remover {
         yield Optional.empty();
       }
     };
-  }
-
-  /** Also before it runs, while an agent keeps the address for it. */
-  private static boolean kubeVipMoves(Snapshot seen) {
-    return seen.runsFurther() || seen.keepsAddress();
   }
 
   private void removeConfigs(

@@ -18,6 +18,16 @@ public final class KeepalivedProvider implements Provider {
   }
 
   @Override
+  public String cause() {
+    return "Keepalived";
+  }
+
+  @Override
+  public boolean canLeaveAddress() {
+    return true;
+  }
+
+  @Override
   public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
     Map<String, String> running = seen.running();
     boolean confirmed =

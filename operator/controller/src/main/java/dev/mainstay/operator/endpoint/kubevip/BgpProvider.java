@@ -45,6 +45,16 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
   }
 
   @Override
+  public String cause() {
+    return "KubeVip";
+  }
+
+  @Override
+  public boolean getsLeasesBack() {
+    return true;
+  }
+
+  @Override
   public Verdict mayServe(Snapshot seen) {
     return BgpObjections.of(seen, image, bgp);
   }

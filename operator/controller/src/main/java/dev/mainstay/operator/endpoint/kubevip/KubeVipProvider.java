@@ -52,6 +52,16 @@ public final class KubeVipProvider implements Provider {
   }
 
   @Override
+  public String cause() {
+    return "KubeVip";
+  }
+
+  @Override
+  public boolean getsLeasesBack() {
+    return true;
+  }
+
+  @Override
   public Verdict mayServe(Snapshot seen) {
     return Objections.of(seen, image);
   }

@@ -11,8 +11,8 @@ import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.SwitchoverEnd;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
@@ -40,12 +40,14 @@ final class MoveCause {
 
   private MoveCause() {}
 
-  static Cause of(Transition move, Snapshot seen, Outcome outcome, Memory memory) {
+  static Cause of(
+      Transition move, Snapshot seen, Outcome outcome, Memory memory, Provider.OfNode providers) {
+    String config = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
+    String program = providers.of(seen.spec(), config).cause();
     return switchover(outcome.switchover(), move)
         .or(() -> rollOut(move, memory.replacedAt))
         .or(() -> change(move, memory.providerChanged))
-        .orElseGet(
-            () -> observed(move, outcome.plan(), seen.view(), seen.now(), program(move, seen)));
+        .orElseGet(() -> observed(move, outcome.plan(), seen.view(), seen.now(), program));
   }
 
   private static Optional<Cause> rollOut(Transition move, Map<String, Instant> replacedAt) {
@@ -98,12 +100,6 @@ final class MoveCause {
 
   private static Optional<SwitchoverRun> run(@Nullable SwitchoverStatus switchover) {
     return Optional.ofNullable(switchover).map(SwitchoverStatus::run);
-  }
-
-  /** What had the address on the old holder. */
-  private static String program(Transition move, Snapshot seen) {
-    String text = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
-    return text.isEmpty() || NodeConfig.read(text).runsVrrp() ? "Keepalived" : "KubeVip";
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.ConditionSet;
@@ -34,9 +35,11 @@ public final class Reporter {
 
   private final EventRecorder events;
   private final Clock clock;
+  private final Provider.OfNode providers;
   private final Heartbeat heartbeat = new Heartbeat();
 
-  public Reporter(EventRecorder events, Clock clock) {
+  public Reporter(EventRecorder events, Clock clock, Provider.OfNode providers) {
+    this.providers = providers;
     this.events = events;
     this.clock = clock;
   }
@@ -123,7 +126,7 @@ public final class Reporter {
    * The failover history. Null before the first complete roll-out, because addresses may move while
    * the daemons start.
    */
-  private static @Nullable FailoverStatus failovers(
+  private @Nullable FailoverStatus failovers(
       Snapshot seen, Memory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = seen.status();
     FailoverStatus known = before == null ? null : before.failover();
@@ -134,7 +137,7 @@ public final class Reporter {
     }
     FailoverStatus merged =
         FailoverHistory.merge(
-            known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory));
+            known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory, providers));
     return WokenClients.add(known, merged, seen.view().nodes(), seen.now());
   }
 

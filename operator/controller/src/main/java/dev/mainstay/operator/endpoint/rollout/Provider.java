@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -20,8 +21,27 @@ import java.util.Set;
  * spec.routed()}).
  */
 public interface Provider {
+  /** During a change, the nodes have different providers. */
+  interface OfNode {
+    /** The one for which a node's configuration with this text was written. */
+    Provider of(ControlPlaneEndpointSpec spec, String config);
+  }
+
   /** The name of the program, for messages. */
   String name();
+
+  /** The same as the first word of a cause in the status. */
+  String cause();
+
+  /** Whether the operator gives back the Leases that it took to end this provider. */
+  default boolean getsLeasesBack() {
+    return false;
+  }
+
+  /** Whether an address can stay on its holder when the endpoint is removed. */
+  default boolean canLeaveAddress() {
+    return false;
+  }
 
   /** Whether it can do what the spec asks for. */
   default Verdict mayServe(Snapshot seen) {

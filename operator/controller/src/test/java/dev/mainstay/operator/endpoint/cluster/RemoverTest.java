@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
@@ -46,11 +47,12 @@ class RemoverTest {
     Config nowhere = new ConfigBuilder(Config.empty()).withMasterUrl("http://127.0.0.1:1").build();
     try (var client = new KubernetesClientBuilder().withConfig(nowhere).build()) {
       var events = new KubeEventRecorder(client, "operator", Clock.systemUTC());
-      var applier = new Applier(client, "mainstay-system", new ObjectMapper(), Clock.systemUTC());
+      var provider = new KeepalivedProvider();
+ var applier = new Applier(client, "mainstay-system", new ObjectMapper(), Clock.systemUTC(), (spec, config) -> provider);
       var remover = new Remover(client, "mainstay-system", events, applier);
 
       // Then
-      assertThat(remover.step(seen, new Memory("uid", () -> 0), settings))
+      assertThat(remover.step(seen, new Memory("uid", () -> 0), settings, provider))
           .hasValueSatisfying(message -> assertThat(message).contains(NamedServer.KUBEADM));
     }
   }

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReporterTest {
   private static final Instant NOW = SnapshotBuilder.NOW;
 
-  private final Reporter reporter = new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC));
+  private final Reporter reporter = reporter();
 
   /** Both endpoints have their own keepalived on node cp-1. */
   @ParameterizedTest
@@ -63,7 +64,7 @@ class ReporterTest {
 
     // When
     UpdateControl<ControlPlaneEndpoint> told =
-        new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC))
+        reporter()
             .report(seen, memories.get("this"), outcome(seen, new Step.Done()));
 
     // Then
@@ -188,5 +189,9 @@ class ReporterTest {
 
     @Override
     public void warning(HasMetadata on, Reason reason, String message) {}
+  }
+
+  private static Reporter reporter() {
+    return new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC), (spec, config) -> new KeepalivedProvider());
   }
 }
