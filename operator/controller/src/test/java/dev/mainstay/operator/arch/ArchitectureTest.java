@@ -1,5 +1,9 @@
 package dev.mainstay.operator.arch;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,6 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import java.time.Clock;
 import java.time.Instant;
 
@@ -18,6 +24,9 @@ class ArchitectureTest {
   /** Packages that decide or write text, and talk to nobody. Each comes with its subpackages. */
   private static final String[] PURE = {
     "..operator.status..",
+    "..operator.vrrp..",
+    "..operator.endpoint.keepalived..",
+    "..operator.endpoint.kubevip..",
     "..operator.endpoint.plan..",
     "..operator.endpoint.dataplane..",
     "..operator.endpoint.facts..",
@@ -27,9 +36,10 @@ class ArchitectureTest {
     "..operator.etcd.quorum..",
     "..operator.etcd.report..",
     "..operator.etcd.actions..",
-    "..operator.etcd.recovery..",
-    "..operator.agent.rules.."
+    "..operator.etcd.recovery.."
   };
+
+  private static final String[] PROVIDERS = {"..endpoint.keepalived..", "..endpoint.kubevip.."};
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
@@ -66,6 +76,46 @@ class ArchitectureTest {
           .should()
           .notDependOnEachOther()
           .because("what one needs of the other is an interface in status or kube");
+
+  @ArchTest
+  static final ArchRule vrrpKnowsNoResource =
+      noClasses()
+          .that()
+          .resideInAPackage("..operator.vrrp..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("..operator.endpoint..", "..operator.etcd..", "dev.mainstay.api..")
+          .because("every kind of resource that has addresses uses it");
+
+  @ArchTest
+  static final ArchRule onlyDataPlaneNamesTheProviders =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(PROVIDERS)
+          .and()
+          .haveNameNotMatching(".*\\.endpoint\\.DataPlane(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(PROVIDERS)
+          .orShould()
+          .dependOnClassesThat()
+          .areAssignableTo(ControlPlaneEndpointSpec.Provider.class)
+          .because("what differs between the providers is a method of Provider");
+
+  /** ProviderChange orders the steps from one provider to another, so it has to tell them apart. */
+  @ArchTest
+  static final ArchRule nobodyElseFindsTheProviderInAConfiguration =
+      noClasses()
+          .that()
+          .resideInAPackage("..operator.endpoint..")
+          .and()
+          .resideOutsideOfPackages(PROVIDERS)
+          .and()
+          .haveNameNotMatching(".*\\.(DataPlane|ProviderChange)")
+          .should()
+          .accessTargetWhere(
+              targetOwner(type(NodeConfig.class)).and(target(nameMatching("runsVrrp|vrrp"))))
+          .because("Provider.OfNode gives the provider of a node");
 
   @ArchTest
   static final ArchRule onlyRuntimeReadsClockAndEnvironment =
