@@ -43,12 +43,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects one snapshot from the caches and the probes. It asks the API server where a cache may be
  * stale.
  */
 public final class Gatherer {
+  private static final Logger LOG = LoggerFactory.getLogger(Gatherer.class);
+
   private final Departures departures;
   private final PodRefusals refusals;
   private final Sources sources;
@@ -89,7 +93,32 @@ public final class Gatherer {
   public Snapshot gather(ControlPlaneEndpoint endpoint, Memory memory) {
     probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
-    return gather(endpoint, memory, question -> probes.surroundings().look(name, question));
+    Snapshot seen =
+        gather(endpoint, memory, question -> probes.surroundings().look(name, question));
+    for (String node : newlyIpv6Only(seen.nodes().values(), memory.withoutIpv4)) {
+      LOG.atWarn()
+          .addKeyValue("name", name)
+          .addKeyValue("node", node)
+          .log(
+              "the Node has IPv6 addresses but no IPv4 InternalIP, and only IPv4 is served: it gets no"
+                  + " virtual IP and is no backend. Add an IPv4 address to its kubelet's --node-ip");
+    }
+    return seen;
+  }
+
+  /** Nodes with only IPv6 that are not among those {@code told}. They are added there. */
+  static List<String> newlyIpv6Only(Collection<Node> nodes, Set<String> told) {
+    List<String> found =
+        nodes.stream()
+            .filter(node -> node.internalIp().isEmpty())
+            .filter(
+                node ->
+                    IpAddress.parseAll(node.addresses()).stream()
+                        .anyMatch(a -> a.family() == IpAddress.Family.IPV6))
+            .map(Node::name)
+            .toList();
+    told.retainAll(found);
+    return found.stream().filter(told::add).toList();
   }
 
   /** The same for the spec that is served. Two questions would displace each other for ever. */

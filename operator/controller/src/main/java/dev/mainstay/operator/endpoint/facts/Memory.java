@@ -54,6 +54,9 @@ public final class Memory {
   /** Names of kube-vip pods that were seen while their network was down. */
   public final Set<String> offline = new HashSet<>();
 
+  /** Selected nodes without an IPv4 address that the log has named. */
+  public final Set<String> withoutIpv4 = new HashSet<>();
+
   /** Virtual IPs that no node has or could take. */
   public final Stopwatch<IpAddress> idle;
 

@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -15,7 +16,9 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,5 +101,24 @@ class GathererTest {
 
     // Then
     assertThat(Gatherer.served(List.of(VIP), List.of(), List.of(), view)).isEmpty();
+  }
+
+  @Test
+  void nodeWithOnlyIpv6IsNamedOnce() {
+    // Given
+    List<Node> nodes =
+        List.of(
+            node("both", Optional.of(VIP), "2001:db8::1"),
+            node("six", Optional.empty(), "2001:db8::2"),
+            node("new", Optional.empty(), "new.example.com"));
+    Set<String> told = new TreeSet<>();
+
+    // Then
+    assertThat(Gatherer.newlyIpv6Only(nodes, told)).containsExactly("six");
+    assertThat(Gatherer.newlyIpv6Only(nodes, told)).isEmpty();
+  }
+
+  private static Node node(String name, Optional<IpAddress> internalIp, String address) {
+    return new Node(name, Map.of(), internalIp, List.of(address), List.of(), false, true);
   }
 }
