@@ -2,23 +2,20 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.kube.KubeEventRecorder;
-import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RemoverTest {
@@ -31,28 +28,23 @@ class RemoverTest {
             .servers(new NamedServer(NamedServer.KUBEADM, "cp.example.com:6443"))
             .build();
     seen.endpoint().getMetadata().setFinalizers(List.of(Remover.FINALIZER));
-    var settings =
-        new ChildSettings(
-            "main",
-            "mainstay-system",
-            0,
-            "vip",
-            Map.of(),
-            Set.of(),
-            List.of(),
-            9430,
-            Layout.KUBEADM);
 
     // When: there is no API server, so any write would fail
     Config nowhere = new ConfigBuilder(Config.empty()).withMasterUrl("http://127.0.0.1:1").build();
     try (var client = new KubernetesClientBuilder().withConfig(nowhere).build()) {
       var events = new KubeEventRecorder(client, "operator", Clock.systemUTC());
       var provider = new KeepalivedProvider();
- var applier = new Applier(client, "mainstay-system", new ObjectMapper(), Clock.systemUTC(), (spec, config) -> provider);
+      var applier =
+          new Applier(
+              client,
+              "mainstay-system",
+              new ObjectMapper(),
+              Clock.systemUTC(),
+              (spec, config) -> provider);
       var remover = new Remover(client, "mainstay-system", events, applier);
 
       // Then
-      assertThat(remover.step(seen, new Memory("uid", () -> 0), settings, provider))
+      assertThat(remover.step(seen, new Memory("uid", () -> 0), Plans.settings(), provider))
           .hasValueSatisfying(message -> assertThat(message).contains(NamedServer.KUBEADM));
     }
   }

@@ -3,14 +3,13 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.kubevip.BgpProvider;
 import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Provider;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.List;
@@ -50,14 +49,10 @@ class AddressLifetimeTest {
             .mapToObj(i -> new Candidate("cp-" + i, "eth0", ip("192.0.2.1" + i), 255 - i, false))
             .toList();
     var plan =
-        new EndpointPlan(
-            "main",
-            Specs.with(PROVIDERS.get(provider)),
-            0,
-            List.of(),
-            List.of(new Instance(ip("192.0.2.100"), 51, candidates)),
-            new Allocation(0, Map.of()),
-            needed);
+        Plans.of(
+                Specs.with(PROVIDERS.get(provider)),
+                new Instance(ip("192.0.2.100"), 51, candidates))
+            .withKubeletNeedsAddress(needed);
     Provider renderer =
         switch (provider) {
           case "keepalived" -> new KeepalivedProvider();

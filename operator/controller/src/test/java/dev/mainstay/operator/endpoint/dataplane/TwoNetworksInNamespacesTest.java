@@ -3,10 +3,9 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -123,13 +121,10 @@ class TwoNetworksInNamespacesTest {
 
   private List<String> run(String script) throws IOException {
     var plan =
-        new EndpointPlan(
-            "main",
+        Plans.of(
             Specs.with("port: 8443"),
-            0,
-            List.of(),
-            List.of(instance("192.0.2.", "eth0", 51), instance("198.51.100.", "eth1", 52)),
-            new Allocation(0, Map.of()));
+            instance("192.0.2.", "eth0", 51),
+            instance("198.51.100.", "eth1", 52));
     for (String node : plan.candidates()) {
       Files.writeString(
           directory.resolve(node + ".both"), NodeTexts.config(plan, node, 1, TIMING).text());

@@ -13,14 +13,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.NodeSelector;
 import dev.mainstay.operator.endpoint.HostileTexts;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
-import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.status.Verdict;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
@@ -131,9 +130,7 @@ class HostileSpecTest {
   }
 
   private static String rendered(ControlPlaneEndpointSpec spec, List<NodeFacts> nodes) {
-    var plan =
-        EndpointPlanner.plan(
-            "main", spec, nodes, 6443, new Allocation(0, Map.of()), List.of(), List.of());
+    var plan = Plans.first(spec, nodes);
     return HaproxyRenderer.render(plan) + NodeTexts.of(plan, 1, Map.of(), true);
   }
 

@@ -4,16 +4,15 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.AddressText;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,12 +70,7 @@ class KeepalivedInstancesTest {
   }
 
   private static EndpointPlan plan(int routerId, Candidate... candidates) {
-    return new EndpointPlan(
-        "main",
-        Specs.with("port: 8443"),
-        0,
-        List.of(),
-        List.of(new Instance(ip("192.0.2.100"), routerId, List.of(candidates))),
-        new Allocation(0, Map.of()));
+    return Plans.of(
+        Specs.with("port: 8443"), new Instance(ip("192.0.2.100"), routerId, List.of(candidates)));
   }
 }

@@ -1,22 +1,16 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
-import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
-import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +21,7 @@ class NodeTextsTest {
   void advertisementIntervalIsAtMostHalvedInOneStep() {
     // Given
     Map<String, String> written = NodeTexts.of(plan("Relaxed"), 1, Map.of(), true);
-    List<String> intervals = new ArrayList<>();
+    List<Integer> intervals = new ArrayList<>();
 
     // When
     for (int generation = 2; generation < 8; generation++) {
@@ -36,7 +30,7 @@ class NodeTextsTest {
     }
 
     // Then
-    assertThat(intervals).containsExactly("0.50", "0.25", "0.13", "0.07", "0.05", "0.05");
+    assertThat(intervals).containsExactly(500, 250, 130, 70, 50, 50);
   }
 
   @Test
@@ -48,7 +42,7 @@ class NodeTextsTest {
     Map<String, String> next = NodeTexts.of(plan("Relaxed"), 2, written, false);
 
     // Then
-    assertThat(interval(next.get("cp-2"))).isEqualTo("1.00");
+    assertThat(interval(next.get("cp-2"))).isEqualTo(1000);
   }
 
   @Test
@@ -84,12 +78,13 @@ class NodeTextsTest {
   @Test
   void vrrpOfSecondNetworkUsesAddressesOfSecondNetwork() {
     // Given
-    List<NodeFacts> nodes = List.of(onTwoNetworks("1"), onTwoNetworks("2"));
+    List<NodeFacts> nodes =
+        List.of(Plans.node("1", "eth0", "eth1"), Plans.node("2", "eth0", "eth1"));
 
     // When
     Map<String, String> texts =
         NodeTexts.of(
-            plan(
+            Plans.first(
                 Specs.of("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]"), nodes),
             1,
             Map.of(),
@@ -124,22 +119,8 @@ class NodeTextsTest {
     assertThat(texts.get("cp-1").contains("# mainstay redirect port=6443\n")).isEqualTo(redirected);
   }
 
-  private static NodeFacts onTwoNetworks(String i) {
-    var nics =
-        List.of(
-            new Nic("eth0", prefixes("192.0.2.1" + i + "/24")),
-            new Nic("eth1", prefixes("198.51.100.1" + i + "/24")));
-    return new NodeFacts(
-        "cp-" + i, ip("192.0.2.1" + i), false, Optional.of(new AgentFacts(nics, List.of())));
-  }
-
-  private static String interval(String file) {
-    return file.lines()
-        .filter(line -> line.contains("advert_int "))
-        .findFirst()
-        .orElseThrow()
-        .strip()
-        .substring("advert_int ".length());
+  private static int interval(String file) {
+    return NodeConfig.read(file).vrrp().getFirst().intervalMillis();
   }
 
   private static EndpointPlan plan(String profile) {
@@ -149,18 +130,11 @@ class NodeTextsTest {
   }
 
   private static EndpointPlan plan(String fields, List<NodeFacts> nodes) {
-    return plan(Specs.with(fields), nodes);
-  }
-
-  private static EndpointPlan plan(ControlPlaneEndpointSpec spec, List<NodeFacts> nodes) {
-    return EndpointPlanner.plan(
-        "main", spec, nodes, 6443, new Allocation(0, Map.of()), List.of(), List.of());
+    return Plans.first(Specs.with(fields), nodes);
   }
 
   private static NodeFacts node(String i, boolean cordoned) {
-    String address = "192.0.2.1" + i;
-    var nics = List.of(new Nic("eth0", prefixes(address + "/24")));
-    return new NodeFacts(
-        "cp-" + i, ip(address), cordoned, Optional.of(new AgentFacts(nics, List.of())));
+    NodeFacts node = Plans.node(i, "eth0");
+    return new NodeFacts(node.name(), node.address(), cordoned, node.agent());
   }
 }

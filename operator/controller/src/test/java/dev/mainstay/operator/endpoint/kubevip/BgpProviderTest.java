@@ -1,11 +1,9 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import static dev.mainstay.operator.endpoint.kubevip.KubeVipProviderTest.SETTINGS;
-import static dev.mainstay.operator.testing.Addresses.ip;
-import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -14,14 +12,10 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.testing.Golden;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.plan.NodeFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +46,10 @@ class BgpProviderTest {
     golden.expect(
         "vip-0-lo.yaml",
         Serialization.asYaml(
-            provider.workloads(plan, texts, SETTINGS).get(Component.more("0-lo")).daemonSet()));
+            provider
+                .workloads(plan, texts, Plans.settings())
+                .get(Component.more("0-lo"))
+                .daemonSet()));
     golden.expectNoOtherFiles();
     assertThat(provider.holding(seen, plan, texts))
         .containsExactly(Map.entry(Component.more("0-lo"), Set.of("cp-1", "cp-2")));
@@ -68,7 +65,7 @@ class BgpProviderTest {
     // When
     Workload kubeVip =
         provider
-            .workloads(seen.plan(), provider.texts(seen, seen.plan()), SETTINGS)
+            .workloads(seen.plan(), provider.texts(seen, seen.plan()), Plans.settings())
             .get(Component.more("0-lo"));
 
     // Then
@@ -118,15 +115,7 @@ class BgpProviderTest {
   }
 
   private static SnapshotBuilder snapshot(String fields) {
-    return new SnapshotBuilder(Specs.of(fields)).nodes(List.of(node("1"), node("2")));
-  }
-
-  private static NodeFacts node(String i) {
-    var eth0 = new Nic("eth0", prefixes("192.0.2.1" + i + "/24"));
-    return new NodeFacts(
-        "cp-" + i,
-        ip("192.0.2.1" + i),
-        false,
-        Optional.of(new AgentFacts(List.of(eth0), List.of())));
+    return new SnapshotBuilder(Specs.of(fields))
+        .nodes(List.of(Plans.node("1", "eth0"), Plans.node("2", "eth0")));
   }
 }

@@ -1,26 +1,20 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
-import static dev.mainstay.operator.testing.Addresses.prefixes;
+import static dev.mainstay.operator.endpoint.Plans.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.protocol.config.ConfigHash;
-import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.testing.Golden;
-import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
-import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -36,17 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** What runs when kube-vip moves the virtual IPs. */
 class KubeVipProviderTest {
-  static final ChildSettings SETTINGS =
-      new ChildSettings(
-          "main",
-          "mainstay-system",
-          0,
-          "mainstay/mainstay:dev",
-          Map.of(),
-          Set.of(),
-          List.of(),
-          9430,
-          Layout.KUBEADM);
 
   private final KubeVipProvider provider =
       new KubeVipProvider("kube-vip:v1.2.1", new Lease(15, 10, 2));
@@ -76,12 +59,13 @@ class KubeVipProviderTest {
 
     // When
     Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
-    Map<Component, Workload> workloads = provider.workloads(plan, texts, SETTINGS);
+    Map<Component, Workload> workloads = provider.workloads(plan, texts, Plans.settings());
 
     // Then
     golden.expect("cp-1.conf", texts.get("cp-1"));
     golden.expect(
-        "vip.yaml", Serialization.asYaml(Workload.of(NodeAgent.daemonSet(SETTINGS)).daemonSet()));
+        "vip.yaml",
+        Serialization.asYaml(Workload.of(NodeAgent.daemonSet(Plans.settings())).daemonSet()));
     for (Map.Entry<Component, Workload> workload : workloads.entrySet()) {
       golden.expect(
           workload.getKey().text() + ".yaml",
@@ -211,7 +195,8 @@ class KubeVipProviderTest {
   private List<String> leases(EndpointPlan plan, Map<String, String> written) {
     Map<Component, Workload> all =
         new TreeMap<>(
-            provider.workloads(plan, NodeTexts.of(plan, 2, written, Map.of(), 0, 0), SETTINGS));
+            provider.workloads(
+                plan, NodeTexts.of(plan, 2, written, Map.of(), 0, 0), Plans.settings()));
     return all.entrySet().stream()
         .map(
             workload -> {
@@ -240,22 +225,6 @@ class KubeVipProviderTest {
   }
 
   private static EndpointPlan plan(String fields, NodeFacts... nodes) {
-    return EndpointPlanner.plan(
-        "main",
-        Specs.of(fields + ", provider: KubeVip"),
-        List.of(nodes),
-        6443,
-        new Allocation(0, Map.of()),
-        List.of(),
-        List.of());
-  }
-
-  private static NodeFacts node(String i, String first, String second) {
-    var nics =
-        List.of(
-            new Nic(first, prefixes("192.0.2.1" + i + "/24")),
-            new Nic(second, prefixes("198.51.100.1" + i + "/24")));
-    return new NodeFacts(
-        "cp-" + i, ip("192.0.2.1" + i), false, Optional.of(new AgentFacts(nics, List.of())));
+    return Plans.first(Specs.of(fields + ", provider: KubeVip"), List.of(nodes));
   }
 }

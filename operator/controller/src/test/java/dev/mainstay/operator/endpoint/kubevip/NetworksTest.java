@@ -3,10 +3,9 @@ package dev.mainstay.operator.endpoint.kubevip;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.List;
@@ -35,13 +34,8 @@ class NetworksTest {
   void addressesOnTheSameInterfacesShareANetwork(String first, String second, int network) {
     // Given
     var plan =
-        new EndpointPlan(
-            "main",
-            Specs.with(""),
-            0,
-            List.of(),
-            List.of(instance(FIRST.toString(), first), instance(SECOND.toString(), second)),
-            new Allocation(0, Map.of()));
+        Plans.of(
+            Specs.with(""), instance(FIRST.toString(), first), instance(SECOND.toString(), second));
 
     // Then
     assertThat(Networks.of(plan, List.of())).isEqualTo(Map.of(FIRST, 0, SECOND, network));

@@ -4,6 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
@@ -12,7 +13,6 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import java.time.Instant;
@@ -79,12 +79,8 @@ class MoveCauseTest {
             new Candidate("cp-1", "eth0", ip("192.0.2.11"), 254, preempt),
             new Candidate("cp-2", "eth0", ip("192.0.2.12"), 170, preempt),
             new Candidate("cp-3", "eth0", ip("192.0.2.13"), 85, preempt));
-    return new EndpointPlan(
-        "main",
+    return Plans.of(
         Specs.with("failover: {preempt: %s}".formatted(preempt)),
-        0,
-        List.of(),
-        List.of(new VrrpPlan.Instance(VIP, 51, candidates)),
-        new Allocation(0, Map.of()));
+        new VrrpPlan.Instance(VIP, 51, candidates));
   }
 }

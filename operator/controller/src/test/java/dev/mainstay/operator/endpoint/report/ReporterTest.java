@@ -3,24 +3,23 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.observe.Transition;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -64,8 +63,7 @@ class ReporterTest {
 
     // When
     UpdateControl<ControlPlaneEndpoint> told =
-        reporter()
-            .report(seen, memories.get("this"), outcome(seen, new Step.Done()));
+        reporter().report(seen, memories.get("this"), outcome(seen, new Step.Done()));
 
     // Then
     Failover last = status(told).failover().last();
@@ -178,8 +176,7 @@ class ReporterTest {
   }
 
   private static Outcome outcome(Snapshot seen, Step step) {
-    var plan =
-        new EndpointPlan("main", seen.spec(), 0, List.of(), List.of(), new Allocation(0, Map.of()));
+    var plan = Plans.of(seen.spec());
     return new Outcome(plan, new Rendering("", Map.of()), step, null);
   }
 
@@ -192,6 +189,7 @@ class ReporterTest {
   }
 
   private static Reporter reporter() {
-    return new Reporter(new Silent(), Clock.fixed(NOW, ZoneOffset.UTC), (spec, config) -> new KeepalivedProvider());
+    return new Reporter(
+        new Silent(), Clock.fixed(NOW, ZoneOffset.UTC), (spec, config) -> new KeepalivedProvider());
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -302,12 +303,7 @@ final class FakeCluster {
   }
 
   private static int priorityIn(String text) {
-    return text.lines()
-        .map(String::strip)
-        .filter(l -> l.startsWith("priority "))
-        .mapToInt(l -> Integer.parseInt(l.substring("priority ".length())))
-        .findFirst()
-        .orElse(0);
+    return NodeConfig.read(text).vrrp(VIP).map(NodeConfig.Vrrp::priority).orElse(0);
   }
 
   /** Pods of a bad template never become ready. */

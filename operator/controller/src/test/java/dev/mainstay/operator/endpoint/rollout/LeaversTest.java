@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.endpoint.Plans.settings;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,15 +9,12 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.plan.Component;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,18 +60,5 @@ class LeaversTest {
     return Optional.of(
             new NodeReport("cp-2", addresses, null, Map.of(), List.of(), List.of(), false, null))
         .filter(report -> !agent.equals("silent"));
-  }
-
-  private static ChildSettings settings(String... seated) {
-    return new ChildSettings(
-        "main",
-        "mainstay-system",
-        0,
-        "vip",
-        Map.of(),
-        Set.of(seated),
-        List.of(),
-        9430,
-        Layout.KUBEADM);
   }
 }

@@ -3,15 +3,14 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,8 +79,7 @@ class OutcomeTest {
   }
 
   private static Duration pause(Snapshot seen) {
-    var plan =
-        new EndpointPlan("main", seen.spec(), 0, List.of(), List.of(), new Allocation(0, Map.of()));
+    var plan = Plans.of(seen.spec());
     return new Outcome(plan, Rendering.NONE, new Step.Done(), null).pause(seen);
   }
 }
