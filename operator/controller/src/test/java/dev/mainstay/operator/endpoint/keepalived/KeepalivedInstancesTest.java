@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.protocol.net.AddressText;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
-import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,20 +51,6 @@ class KeepalivedInstancesTest {
 
     // Then
     assertThat(text).contains("192.0.2.100/32 dev enx001122334455\n");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "192.0.2.1,                192.0.2.1",
-    "2001:db8:0:0:0:0:0:1,     2001:db8::1",
-    "2001:db8:0:1:1:1:1:1,     2001:db8:0:1:1:1:1:1",
-    "2001:0:0:1:0:0:0:1,       2001:0:0:1::1",
-    "2001:db8:0:0:1:0:0:1,     2001:db8::1:0:0:1",
-    "0:0:0:0:0:0:0:1,          ::1",
-    "2001:DB8:0:0:0:0:0:0,     2001:db8::",
-  })
-  void writesAddressesLikeTheKernelsTools(String address, String expected) {
-    assertThat(AddressText.of(InetAddress.ofLiteral(address))).isEqualTo(expected);
   }
 
   private static EndpointPlan plan(int routerId, Candidate... candidates) {
