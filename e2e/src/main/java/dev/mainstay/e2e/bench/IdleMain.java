@@ -75,6 +75,7 @@ public final class IdleMain {
       Installation installation = system.in(cluster);
       installation.install();
       if (installation instanceof MainstayInstallation mainstay) {
+        measure(IdleSection.BOTH_RESOURCES, installation);
         // The competitors do not watch etcd.
         cluster.kubectl("delete", "etcdtopologies", "main").orThrow("delete etcdtopologies main");
         measure(system.provider(), installation);

@@ -20,6 +20,9 @@ public final class IdleSection {
   /** Provider of the rows that were measured with a second ControlPlaneEndpoint. */
   public static final String TWO_ENDPOINTS = ONE_ENDPOINT + ", two endpoints";
 
+  /** Provider of the rows that were measured while the EtcdTopology still existed. */
+  public static final String BOTH_RESOURCES = ONE_ENDPOINT + " and EtcdTopology";
+
   private IdleSection() {}
 
   public static String of(IdleTable table) {
@@ -27,7 +30,7 @@ public final class IdleSection {
         + "\n\n"
         + """
         CPU usage while nothing happens, in per cent of one core: of containers by their cgroups, of the kubelet by its
-        process. Mainstay had one `ControlPlaneEndpoint` with the profile Balanced, and no `EtcdTopology`.
+        process. Mainstay had one `ControlPlaneEndpoint` with the profile Balanced, and no `EtcdTopology` unless the row says so.
 
         """
         + taken(table)
