@@ -10,12 +10,10 @@ import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
-import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.dataplane.Operand;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -102,30 +100,15 @@ final class KubeVipDaemonSet {
   private static Container container(
       ChildSettings settings, String image, Group group, List<EnvVar> environment) {
     int metrics = new PortSlot(settings.slot()).kubeVipPort(group.network());
-    return new ContainerBuilder()
-        .withName("kube-vip")
-        .withImage(image)
-        .withImagePullPolicy("IfNotPresent")
-        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
+    return Operand.container("kube-vip", image)
         // Its health port is no use: it keeps a process alive that has lost its Lease and does
         // nothing any more. The server for metrics ends with the rest.
         .withArgs("manager", "--prometheusHTTPServer=127.0.0.1:" + metrics)
         .withEnv(environment)
-        .withSecurityContext(NodeAgent.root("NET_ADMIN", "NET_RAW").build())
+        .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW").build())
         .withResources(Operand.resources("50m", "32Mi", "128Mi"))
         // A frozen kube-vip loses the Lease, but not the address. A new one removes it first.
-        .withNewLivenessProbe()
-        .withNewHttpGet()
-        .withHost("127.0.0.1")
-        .withPath("/")
-        .withNewPort(metrics)
-        .withScheme("HTTP")
-        .endHttpGet()
-        .withPeriodSeconds(5)
-        .withTimeoutSeconds(2)
-        .withFailureThreshold(2)
-        .withSuccessThreshold(1)
-        .endLivenessProbe()
+        .withLivenessProbe(Operand.probe("/", metrics, 5, 2).withTimeoutSeconds(2).build())
         .build();
   }
 
@@ -139,7 +122,7 @@ final class KubeVipDaemonSet {
         env("cp_enable", "true"),
         env("svc_enable", "false"),
         env("address", IpAddress.join(",", group.addresses())),
-        env("vip_subnet", "32"),
+        env("vip_subnet", Integer.toString(group.addresses().iterator().next().family().bits())),
         env("vip_interface", group.iface()),
         env("port", Integer.toString(plan.port())));
   }

@@ -2,7 +2,6 @@ package dev.mainstay.operator.vrrp.dataplane;
 
 import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.field;
-import static dev.mainstay.operator.vrrp.dataplane.Operand.only;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.readOnly;
 
 import dev.mainstay.operator.kube.Names;
@@ -13,7 +12,6 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -65,11 +63,12 @@ public final class NodeAgent {
         .addToVolumeMounts(
             new VolumeMountBuilder().withName("ipv4").withMountPath("/host/ipv4").build())
         // Root owns these files, so no capability is needed.
-        .withSecurityContext(root().build())
+        .withSecurityContext(Operand.user(0).build())
         .withResources(Operand.resources("10m", "16Mi", "64Mi"));
   }
 
   private static ContainerBuilder agent(ChildSettings settings) {
+    int port = new PortSlot(settings.slot()).statusPort();
     return base(
             settings,
             "agent",
@@ -88,27 +87,17 @@ public final class NodeAgent {
         // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
         // NET_BIND_SERVICE is for the port from which the load balancers take commands. SYS_NICE is
         // for the thread that has to notice the loss of an address before a backup takes over.
-        .withSecurityContext(root("NET_ADMIN", "NET_BIND_SERVICE", "NET_RAW", "SYS_NICE").build())
+        .withSecurityContext(
+            Operand.user(0, "NET_ADMIN", "NET_BIND_SERVICE", "NET_RAW", "SYS_NICE").build())
         // A PodMonitor finds the port by its name. On the node's network both numbers are the same.
         .addNewPort()
         .withName("status")
-        .withContainerPort(new PortSlot(settings.slot()).statusPort())
-        .withHostPort(new PortSlot(settings.slot()).statusPort())
+        .withContainerPort(port)
+        .withHostPort(port)
         .withProtocol("TCP")
         .endPort()
         .withResources(Operand.resources("20m", "64Mi", "128Mi"))
-        .withNewLivenessProbe()
-        .withNewHttpGet()
-        .withHost("127.0.0.1")
-        .withPath("/healthz")
-        .withNewPort(new PortSlot(settings.slot()).statusPort())
-        .withScheme("HTTP")
-        .endHttpGet()
-        .withPeriodSeconds(10)
-        .withTimeoutSeconds(1)
-        .withFailureThreshold(3)
-        .withSuccessThreshold(1)
-        .endLivenessProbe();
+        .withLivenessProbe(Operand.probe("/healthz", port, 10, 3).build());
   }
 
   /** A container of Mainstay's own image. */
@@ -118,28 +107,7 @@ public final class NodeAgent {
         List.of(
             field("NODE_NAME", "spec.nodeName"),
             env("MAINSTAY_SLOT_BASE", Integer.toString(slot.firstPort())));
-    return new ContainerBuilder()
-        .withName(name)
-        .withImage(settings.vipImage())
-        .withImagePullPolicy("IfNotPresent")
-        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
-        .withCommand(command)
-        .withEnv(env);
-  }
-
-  /** For a container that runs as root with only these capabilities. */
-  public static SecurityContextBuilder root(String... capabilities) {
-    return hardened().withRunAsUser(0L).withCapabilities(only(capabilities));
-  }
-
-  private static SecurityContextBuilder hardened() {
-    return new SecurityContextBuilder()
-        .withRunAsGroup(0L)
-        .withReadOnlyRootFilesystem(true)
-        .withAllowPrivilegeEscalation(false)
-        .withNewSeccompProfile()
-        .withType("RuntimeDefault")
-        .endSeccompProfile();
+    return Operand.container(name, settings.vipImage()).withCommand(command).withEnv(env);
   }
 
   /** The folder that the containers of the pod share. */

@@ -2,16 +2,19 @@ package dev.mainstay.operator.vrrp.dataplane;
 
 import dev.mainstay.operator.kube.Labels;
 import io.fabric8.kubernetes.api.model.Capabilities;
-import io.fabric8.kubernetes.api.model.CapabilitiesBuilder;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
-import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.SeccompProfile;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -34,12 +37,6 @@ import java.util.TreeSet;
 public final class Operand {
   /** A pod that runs an older template keeps running until the operator replaces it. */
   private static final String ON_DELETE = "OnDelete";
-
-  /**
-   * With this setting Kubernetes keeps the end of a failed container's log, so the resource can
-   * show it.
-   */
-  public static final String LOG_ON_ERROR = "FallbackToLogsOnError";
 
   private Operand() {}
 
@@ -108,37 +105,20 @@ public final class Operand {
       places.add(selected(labels));
     }
     for (String node : new TreeSet<>(settings.seated())) {
-      places.add(
-          new NodeSelectorTermBuilder()
-              .addNewMatchField()
-              .withKey("metadata.name")
-              .withOperator("In")
-              .withValues(node)
-              .endMatchField()
-              .build());
+      var named = new NodeSelectorRequirement("metadata.name", "In", List.of(node));
+      places.add(new NodeSelectorTerm(List.of(), List.of(named)));
     }
     return places;
   }
 
   private static NodeSelectorTerm selected(Map<String, String> labels) {
-    var selected = new NodeSelectorTermBuilder();
+    List<NodeSelectorRequirement> all = new ArrayList<>();
     if (labels.isEmpty()) {
-      selected
-          .addNewMatchExpression()
-          .withKey(Labels.CONTROL_PLANE)
-          .withOperator("Exists")
-          .endMatchExpression();
+      all.add(new NodeSelectorRequirement(Labels.CONTROL_PLANE, "Exists", List.of()));
     }
     new TreeMap<>(labels)
-        .forEach(
-            (key, value) ->
-                selected
-                    .addNewMatchExpression()
-                    .withKey(key)
-                    .withOperator("In")
-                    .withValues(value)
-                    .endMatchExpression());
-    return selected.build();
+        .forEach((key, value) -> all.add(new NodeSelectorRequirement(key, "In", List.of(value))));
+    return new NodeSelectorTerm(all, List.of());
   }
 
   public static EnvVar env(String name, String value) {
@@ -171,9 +151,39 @@ public final class Operand {
         .build();
   }
 
-  public static Capabilities only(String... capabilities) {
-    var builder = new CapabilitiesBuilder().withDrop("ALL");
-    return capabilities.length == 0 ? builder.build() : builder.withAdd(capabilities).build();
+  public static ContainerBuilder container(String name, String image) {
+    return new ContainerBuilder()
+        .withName(name)
+        .withImage(image)
+        .withImagePullPolicy("IfNotPresent")
+        // Kubernetes then keeps the end of a failed container's log, so the resource can show it.
+        .withTerminationMessagePolicy("FallbackToLogsOnError");
+  }
+
+  /** For a container that runs as this user and group, with only these capabilities. */
+  public static SecurityContextBuilder user(long id, String... capabilities) {
+    return new SecurityContextBuilder()
+        .withRunAsUser(id)
+        .withRunAsGroup(id)
+        .withReadOnlyRootFilesystem(true)
+        .withAllowPrivilegeEscalation(false)
+        .withCapabilities(new Capabilities(List.of(capabilities), List.of("ALL")))
+        .withSeccompProfile(new SeccompProfile(null, "RuntimeDefault"));
+  }
+
+  /** Asks for a page on loopback. The API server's defaults are named, too. */
+  public static ProbeBuilder probe(String path, int port, int periodSeconds, int failures) {
+    return new ProbeBuilder()
+        .withNewHttpGet()
+        .withHost("127.0.0.1")
+        .withPath(path)
+        .withNewPort(port)
+        .withScheme("HTTP")
+        .endHttpGet()
+        .withPeriodSeconds(periodSeconds)
+        .withTimeoutSeconds(1)
+        .withFailureThreshold(failures)
+        .withSuccessThreshold(1);
   }
 
   public static ResourceRequirements resources(String cpu, String memory, String memoryLimit) {

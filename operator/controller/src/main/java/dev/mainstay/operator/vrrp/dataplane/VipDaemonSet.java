@@ -17,7 +17,7 @@ public final class VipDaemonSet {
         .addToVolumeMounts(NodeAgent.runMount())
         // keepalived calls setgroups before each check, which needs SETGID although the user stays
         // root. Real-time scheduling needs SYS_NICE.
-        .withSecurityContext(NodeAgent.root("NET_ADMIN", "NET_RAW", "SETGID", "SYS_NICE").build())
+        .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW", "SETGID", "SYS_NICE").build())
         // We request far more CPU than keepalived uses. A saturated node divides CPU time according
         // to the pods' requests. This matters for the checks, which have no real-time priority, and
         // for keepalived itself if the kernel refuses that priority. If an advertisement is late by

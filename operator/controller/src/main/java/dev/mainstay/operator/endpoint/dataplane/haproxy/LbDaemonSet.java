@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.dataplane.haproxy;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.configMap;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.field;
-import static dev.mainstay.operator.vrrp.dataplane.Operand.only;
 import static dev.mainstay.operator.vrrp.dataplane.Operand.readOnly;
 
 import dev.mainstay.operator.kube.Labels;
@@ -17,13 +16,8 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
-import io.fabric8.kubernetes.api.model.SecurityContext;
-import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -147,51 +141,34 @@ public final class LbDaemonSet {
    * balancer goes on serving.
    */
   private static Container check(Settings lb, List<EnvVar> env, List<VolumeMount> mounts) {
-    return new ContainerBuilder()
-        .withName("check")
-        .withImage(lb.image())
-        .withImagePullPolicy("IfNotPresent")
-        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
+    return Operand.container("check", lb.image())
         .withCommand("/usr/local/bin/lb-entrypoint.sh", "check")
         .withEnv(env)
         .withVolumeMounts(mounts)
-        .withSecurityContext(unprivileged())
+        .withSecurityContext(Operand.user(USER).withRunAsNonRoot(true).build())
         .withResources(Operand.resources("10m", "32Mi", "256Mi"))
         .build();
   }
 
   private static Container haproxy(
       Settings lb, List<EnvVar> env, List<VolumeMount> mounts, int healthPort) {
-    return new ContainerBuilder()
-        .withName("haproxy")
-        .withImage(lb.image())
-        .withImagePullPolicy("IfNotPresent")
-        .withTerminationMessagePolicy(Operand.LOG_ON_ERROR)
+    return Operand.container("haproxy", lb.image())
         .withCommand("/usr/local/bin/lb-entrypoint.sh")
         .withEnv(env)
         .withVolumeMounts(mounts)
         .addToVolumeMounts(readOnly(TOKEN_VOLUME, "/etc/mainstay/health-check"))
-        .withSecurityContext(unprivileged())
+        .withSecurityContext(Operand.user(USER).withRunAsNonRoot(true).build())
         .withResources(Operand.resources("50m", "64Mi", memoryLimit(lb)))
         // The kubelet asks for the readiness as soon as the process has started.
-        .withStartupProbe(
-            new ProbeBuilder(get("/healthz", healthPort))
-                .withPeriodSeconds(1)
-                .withFailureThreshold(30)
-                .build())
+        .withStartupProbe(Operand.probe("/healthz", healthPort, 1, 30).build())
         // Independent of the API servers, because restarting a load balancer repairs none of them.
         .withLivenessProbe(
-            new ProbeBuilder(get("/healthz", healthPort))
-                .withPeriodSeconds(2)
+            Operand.probe("/healthz", healthPort, 2, 3)
                 // The stop hook waits until all connections have ended, but a frozen process ends
                 // none.
                 .withTerminationGracePeriodSeconds(2L)
                 .build())
-        .withReadinessProbe(
-            new ProbeBuilder(get("/backends", healthPort))
-                .withPeriodSeconds(5)
-                .withFailureThreshold(2)
-                .build())
+        .withReadinessProbe(Operand.probe("/backends", healthPort, 5, 2).build())
         .withNewLifecycle()
         .withNewPreStop()
         .withNewExec()
@@ -211,33 +188,5 @@ public final class LbDaemonSet {
     // The API server turns 1024Mi into 1Gi. The operator would take that for a change by somebody
     // else and apply the DaemonSet again and again.
     return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
-  }
-
-  private static Probe get(String path, int port) {
-    return new ProbeBuilder()
-        .withNewHttpGet()
-        .withHost("127.0.0.1")
-        .withPath(path)
-        .withNewPort(port)
-        .withScheme("HTTP")
-        .endHttpGet()
-        .withTimeoutSeconds(1)
-        .withFailureThreshold(3)
-        .withSuccessThreshold(1)
-        .build();
-  }
-
-  private static SecurityContext unprivileged() {
-    return new SecurityContextBuilder()
-        .withRunAsUser(USER)
-        .withRunAsGroup(USER)
-        .withRunAsNonRoot(true)
-        .withReadOnlyRootFilesystem(true)
-        .withAllowPrivilegeEscalation(false)
-        .withCapabilities(only())
-        .withNewSeccompProfile()
-        .withType("RuntimeDefault")
-        .endSeccompProfile()
-        .build();
   }
 }
