@@ -1,12 +1,11 @@
 package dev.mainstay.operator.token;
 
+import dev.mainstay.operator.protocol.config.ConfigHash;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,7 +67,7 @@ public record StatusToken(String token, @Nullable String other, Phase phase, Ins
    * SHA-256 digests of the accepted tokens, in lower-case hexadecimal. The nodes get only these.
    */
   public List<String> digests() {
-    return accepted().map(StatusToken::digest).toList();
+    return accepted().map(known -> ConfigHash.sha256(bytes(known))).toList();
   }
 
   /**
@@ -104,14 +103,6 @@ public record StatusToken(String token, @Nullable String other, Phase phase, Ins
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static String digest(String text) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes(text)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 
   /** Leaves out the tokens, because records may end up in logs. */

@@ -1,10 +1,8 @@
 package dev.mainstay.operator.agent.pages;
 
+import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -115,18 +113,8 @@ public final class NodePages {
     if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return false;
     }
-    String digest = digest(authorization.substring(BEARER.length()).strip());
+    String token = authorization.substring(BEARER.length()).strip();
+    String digest = ConfigHash.sha256(token.getBytes(StandardCharsets.ISO_8859_1));
     return content.digests().contains(digest);
-  }
-
-  private static String digest(String token) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256")
-                  .digest(token.getBytes(StandardCharsets.ISO_8859_1)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

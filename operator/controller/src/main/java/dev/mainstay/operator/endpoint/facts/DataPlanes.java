@@ -60,8 +60,7 @@ public record DataPlanes(
 
     /** With BGP the address is on every node, also on one that does not announce it. */
     private boolean active(NodeReport.Vrrp vrrp) {
-      return Set.of("MASTER", "BACKUP").contains(vrrp.state())
-          || (vrrp.present() && !vrrp.routed() && !awaiting);
+      return vrrp.takesPart() || (vrrp.present() && !vrrp.routed() && !awaiting);
     }
   }
 

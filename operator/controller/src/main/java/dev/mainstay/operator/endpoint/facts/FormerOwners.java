@@ -100,7 +100,7 @@ public record FormerOwners(
     Set<IpAddress> unheld = new TreeSet<>(addresses);
     reports.stream()
         .flatMap(report -> report.vrrp().stream())
-        .filter(vrrp -> vrrp.state().equals("MASTER"))
+        .filter(NodeReport.Vrrp::master)
         .forEach(vrrp -> unheld.remove(vrrp.address()));
     return unheld;
   }

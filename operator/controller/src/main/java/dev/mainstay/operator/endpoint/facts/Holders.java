@@ -44,17 +44,6 @@ public record Holders(
   /** Longer than every planned move. */
   private static final Duration DEAD = Duration.ofSeconds(10);
 
-  /** For decisions that do not concern the clients' port. */
-  public Holders(
-      Map<IpAddress, AddressView> answers,
-      HolderSight own,
-      Set<String> reporting,
-      List<HolderViews> views,
-      Set<String> replicas,
-      Set<IpAddress> dead) {
-    this(answers, own, reporting, views, replicas, dead, Map.of());
-  }
-
   /**
    * Combines the observations of all replicas.
    *

@@ -248,7 +248,7 @@ public record Snapshot(
         .forEach(
             (node, report) ->
                 report.vrrp().stream()
-                    .filter(vrrp -> vrrp.state().equals("MASTER"))
+                    .filter(NodeReport.Vrrp::master)
                     .flatMap(vrrp -> Stream.ofNullable(announcing.get(vrrp.address())))
                     .forEach(nodes -> nodes.add(node)));
     return announcing;

@@ -11,6 +11,7 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.Collection;
 import java.util.List;
@@ -75,8 +76,7 @@ final class AddressPolicy {
   private static boolean isOnlyAddress(Snapshot seen, VirtualAddress vip) {
     List<IpAddress> virtualIps = seen.addresses();
     return seen.nodeFacts().stream()
-        .flatMap(node -> node.agent().stream())
-        .flatMap(agent -> agent.interfaces().stream())
+        .flatMap(NodeFacts::interfaces)
         .anyMatch(
             nic ->
                 nic.addresses().stream()

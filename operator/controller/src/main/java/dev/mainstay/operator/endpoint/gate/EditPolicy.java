@@ -163,11 +163,8 @@ public final class EditPolicy {
       return !vip.iface().equals(seat.iface());
     }
     boolean intact =
-        node.agent().stream()
-            .flatMap(agent -> agent.interfaces().stream())
-            .filter(nic -> nic.name().equals(seat.iface()))
-            .flatMap(nic -> nic.addresses().stream())
-            .anyMatch(cidr -> cidr.address().equals(seat.source()));
+        node.interfaces()
+            .anyMatch(nic -> nic.name().equals(seat.iface()) && nic.has(seat.source()));
     return intact
         && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
   }

@@ -140,12 +140,7 @@ public final class EndpointPolicy {
   }
 
   private static String nics(NodeFacts node) {
-    return String.join(
-        ", ",
-        node.agent().stream()
-            .flatMap(a -> a.interfaces().stream())
-            .map(NodeFacts.Nic::name)
-            .toList());
+    return String.join(", ", node.interfaces().map(NodeFacts.Nic::name).toList());
   }
 
   static String subject(Snapshot seen) {

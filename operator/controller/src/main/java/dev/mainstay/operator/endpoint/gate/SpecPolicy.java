@@ -123,8 +123,7 @@ final class SpecPolicy {
 
   private static Verdict addressIsAHosts(Snapshot seen, VirtualAddress vip) {
     return seen.nodeFacts().stream()
-        .flatMap(node -> node.agent().stream())
-        .flatMap(agent -> agent.interfaces().stream())
+        .flatMap(NodeFacts::interfaces)
         .flatMap(nic -> nic.addresses().stream())
         .filter(cidr -> cidr.reserves(vip.address()))
         .findFirst()

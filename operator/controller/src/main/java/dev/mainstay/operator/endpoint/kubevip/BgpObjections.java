@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +59,7 @@ final class BgpObjections {
       }
       Optional<IpPrefix> subnet =
           seen.nodeFacts().stream()
-              .flatMap(node -> node.agent().stream())
-              .flatMap(agent -> agent.interfaces().stream())
+              .flatMap(NodeFacts::interfaces)
               .flatMap(nic -> nic.addresses().stream())
               .filter(cidr -> !cidr.isHost() && cidr.contains(vip.address()))
               .findFirst();

@@ -78,7 +78,7 @@ public record HolderSight(
                 if (vrrp.present()) {
                   kernels.computeIfAbsent(vrrp.address(), a -> new TreeSet<>()).add(node);
                 }
-                if (vrrp.state().equals("MASTER")) {
+                if (vrrp.master()) {
                   claims.computeIfAbsent(vrrp.address(), a -> new TreeSet<>()).add(node);
                 }
               }

@@ -6,7 +6,6 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -121,11 +120,7 @@ public final class ClusterUse {
   }
 
   private static Optional<URI> parsed(String server) {
-    try {
-      return Optional.of(new URI(url(server)));
-    } catch (URISyntaxException e) {
-      return Optional.empty(); // the text is not a URL, so it names no virtual IP
-    }
+    return ColdStart.parsed(url(server));
   }
 
   /** kubeadm's controlPlaneEndpoint has no scheme. */

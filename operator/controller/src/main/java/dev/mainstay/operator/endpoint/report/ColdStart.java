@@ -145,7 +145,7 @@ public final class ColdStart {
     return parsed(url).map(URI::getPort).orElse(-1);
   }
 
-  private static Optional<URI> parsed(String url) {
+  static Optional<URI> parsed(String url) {
     try {
       return Optional.of(new URI(url));
     } catch (URISyntaxException e) {

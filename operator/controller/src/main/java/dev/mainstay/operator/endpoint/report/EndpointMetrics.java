@@ -175,10 +175,7 @@ public final class EndpointMetrics {
   static double holders(EndpointView view, IpAddress address) {
     List<NodeReport> reports = reports(view);
     List<NodeReport.Vrrp> known =
-        reports.stream()
-            .flatMap(report -> report.vrrp().stream())
-            .filter(vrrp -> vrrp.address().equals(address))
-            .toList();
+        reports.stream().flatMap(report -> report.vrrp(address).stream()).toList();
     return reports.isEmpty() || known.stream().anyMatch(NodeReport.Vrrp::routed)
         ? Double.NaN
         : known.stream().filter(NodeReport.Vrrp::present).count();

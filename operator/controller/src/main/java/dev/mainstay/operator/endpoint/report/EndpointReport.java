@@ -117,17 +117,12 @@ public record EndpointReport(
         seen.lastAttempt(),
         nodes.values().stream()
             .flatMap(sight -> Stream.ofNullable(sight.report()))
-            .flatMap(report -> report.vrrp().stream())
-            .anyMatch(vrrp -> vrrp.address().equals(address) && vrrp.routed()),
+            .anyMatch(report -> report.vrrp(address).filter(Vrrp::routed).isPresent()),
         onNodes);
   }
 
   private static Optional<Instant> heldSince(NodeReport report, IpAddress address) {
-    return report.vrrp().stream()
-        .filter(v -> v.address().equals(address) && v.state().equals("MASTER"))
-        .map(Vrrp::since)
-        .flatMap(since -> parsed(since).stream())
-        .findFirst();
+    return report.vrrp(address).filter(Vrrp::master).flatMap(vrrp -> parsed(vrrp.since()));
   }
 
   private static Optional<Instant> parsed(@Nullable String time) {

@@ -218,10 +218,7 @@ public final class FaultTolerance implements AddressSurvival {
   private static boolean canBeHeld(Set<IpAddress> addresses, Collection<NodeReport> reports) {
     List<NodeReport> able = reports.stream().filter(NodeReport::mayHold).toList();
     return addresses.stream()
-        .allMatch(
-            address ->
-                able.stream()
-                    .anyMatch(r -> r.vrrp().stream().anyMatch(v -> v.address().equals(address))));
+        .allMatch(address -> able.stream().anyMatch(r -> r.vrrp(address).isPresent()));
   }
 
   private static List<NodeReport> without(String node, Map<String, NodeReport> reports) {

@@ -119,12 +119,7 @@ final class MoveCause {
     if (report.get().excluded().contains(from)) {
       return new Cause(Kind.Failover, "NodeExcluded");
     }
-    String state =
-        report.get().vrrp().stream()
-            .filter(v -> v.address().equals(move.address()))
-            .map(NodeReport.Vrrp::state)
-            .findFirst()
-            .orElse("None");
+    String state = report.get().vrrp(move.address()).map(NodeReport.Vrrp::state).orElse("None");
     if (state.equals("BACKUP") && report.get().mayHold() && preempts(move, plan)) {
       return new Cause(Kind.Switchover, "Preempted");
     }

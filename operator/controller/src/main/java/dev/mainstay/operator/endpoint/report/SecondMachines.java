@@ -87,6 +87,6 @@ final class SecondMachines {
 
   private static boolean runs(NodeSight node, IpAddress address) {
     NodeReport last = node.report();
-    return last != null && last.vrrp().stream().anyMatch(vrrp -> vrrp.address().equals(address));
+    return last != null && last.vrrp(address).isPresent();
   }
 }

@@ -54,10 +54,7 @@ public record Connectivity(
    * The list of interfaces follows a link that is back only after ten seconds, the state at once.
    */
   private static boolean takesPart(@Nullable NodeReport report, IpAddress address) {
-    return report != null
-        && report.vrrp().stream()
-            .filter(vrrp -> vrrp.address().equals(address))
-            .anyMatch(vrrp -> vrrp.state().equals("MASTER") || vrrp.state().equals("BACKUP"));
+    return report != null && report.vrrp(address).filter(NodeReport.Vrrp::takesPart).isPresent();
   }
 
   /** A node that joined while the network was down is no candidate for its address. */
@@ -74,9 +71,7 @@ public record Connectivity(
   /** Agents report only interfaces that are up. */
   private static boolean hasLink(NodeFacts.AgentFacts agent, Candidate candidate) {
     return agent.interfaces().stream()
-        .filter(nic -> nic.name().equals(candidate.iface()))
-        .flatMap(nic -> nic.addresses().stream())
-        .anyMatch(cidr -> cidr.address().equals(candidate.source()));
+        .anyMatch(nic -> nic.name().equals(candidate.iface()) && nic.has(candidate.source()));
   }
 
   public boolean isOffline(String node, IpAddress address) {

@@ -168,8 +168,8 @@ final class Fitness {
         report.vrrp().stream()
             .filter(vrrp -> expected.contains(vrrp.address()))
             .filter(vrrp -> addresses.test(vrrp.address()))
+            .filter(vrrp -> !vrrp.takesPart())
             .map(NodeReport.Vrrp::state)
-            .filter(s -> !s.equals("MASTER") && !s.equals("BACKUP"))
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));

@@ -75,7 +75,8 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
         all.reporting(),
         all.views().stream().filter(view -> !addresses.contains(view.address())).toList(),
         all.replicas(),
-        all.dead());
+        all.dead(),
+        Map.of());
   }
 
   private static <T> Map<IpAddress, T> without(

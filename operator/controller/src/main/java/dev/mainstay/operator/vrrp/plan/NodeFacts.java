@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,11 @@ public record NodeFacts(
     }
   }
 
-  /** {@code addresses}: CIDR notation, such as 192.0.2.11/24; virtual IPs are among them as /32. */
+  public Stream<Nic> interfaces() {
+    return agent.stream().flatMap(facts -> facts.interfaces().stream());
+  }
+
+  /** {@code addresses}: virtual IPs are among them, as host prefixes. */
   public record Nic(String name, List<IpPrefix> addresses) {
     /** Names that can be written into a configuration. The kernel also allows other names. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,14}");
@@ -44,7 +49,7 @@ public record NodeFacts(
     }
 
     /** Whether this is one of its addresses, with any prefix length. */
-    boolean has(@Nullable IpAddress address) {
+    public boolean has(@Nullable IpAddress address) {
       return addresses.stream().anyMatch(cidr -> cidr.address().equals(address));
     }
 

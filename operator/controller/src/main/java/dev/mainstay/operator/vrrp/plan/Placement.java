@@ -43,7 +43,7 @@ public record Placement(String iface, IpAddress source) {
    * packets there.
    */
   public static Optional<Nic> interfaceFor(NodeFacts node, VirtualAddress vip) {
-    Stream<Nic> usable = interfaces(node).filter(Nic::usable);
+    Stream<Nic> usable = node.interfaces().filter(Nic::usable);
     return vip.iface() != null
         ? usable.filter(nic -> nic.name().equals(vip.iface())).findFirst()
         : nearest(node, usable, vip.address());
@@ -51,7 +51,7 @@ public record Placement(String iface, IpAddress source) {
 
   /** The interface in the address's subnet whose name cannot be written into a configuration. */
   public static Optional<Nic> unusableFor(NodeFacts node, IpAddress address) {
-    return nearest(node, interfaces(node).filter(nic -> !nic.usable()), address);
+    return nearest(node, node.interfaces().filter(nic -> !nic.usable()), address);
   }
 
   private static Optional<Nic> nearest(NodeFacts node, Stream<Nic> nics, IpAddress address) {
@@ -78,9 +78,5 @@ public record Placement(String iface, IpAddress source) {
         .filter(cidr -> !virtualIps.contains(cidr.address()))
         .min(Comparator.comparing(cidr -> !cidr.contains(address)))
         .map(IpPrefix::address);
-  }
-
-  private static Stream<Nic> interfaces(NodeFacts node) {
-    return node.agent().stream().flatMap(agent -> agent.interfaces().stream());
   }
 }

@@ -123,7 +123,8 @@ class HoldersTest {
         new HolderSight(Map.of(), Map.of(), Map.of(ip("192.0.2.100"), nodes(kernels)), Set.of());
     var answers =
         Map.of(ip("192.0.2.100"), new AddressView("cp-" + answer, true, Instant.EPOCH, null));
-    var holders = new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of());
+    var holders =
+        new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of(), Map.of());
 
     // Then
     assertThat(holders.soleNodes()).isEqualTo(nodes(sole));

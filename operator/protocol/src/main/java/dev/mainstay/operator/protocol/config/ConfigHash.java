@@ -13,10 +13,13 @@ public final class ConfigHash {
 
   /** The same text always gives the same ten digits. */
   public static String of(String text) {
+    return sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, 10);
+  }
+
+  /** All digits, in lower case. The agents know the accepted tokens only in this form. */
+  public static String sha256(byte[] bytes) {
     try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, 5);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }

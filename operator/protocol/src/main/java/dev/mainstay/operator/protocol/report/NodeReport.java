@@ -1,7 +1,6 @@
 package dev.mainstay.operator.protocol.report;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @param excluded nodes whose API server this node does not use, because it has the data of another
  *     cluster
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
     String node,
     List<Vrrp> vrrp,
@@ -80,10 +79,8 @@ public record NodeReport(
    *
    * @param slot of the endpoint that the agent belongs to
    */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record Answer(int slot, @Nullable Agent agent, @JsonUnwrapped NodeReport report) {
     /** {@code time}: when the agent wrote the report, by its own clock. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Agent(@Nullable String version, @Nullable String time) {}
 
     public @Nullable String time() {
@@ -92,7 +89,6 @@ public record NodeReport(
   }
 
   /** One VRRP instance; {@code present} says whether the kernel has the address. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record Vrrp(
       IpAddress address,
       @JsonProperty("interface") @Nullable String iface,
@@ -103,6 +99,15 @@ public record NodeReport(
     public boolean routed() {
       return "lo".equals(iface);
     }
+
+    public boolean master() {
+      return state.equals("MASTER");
+    }
+
+    /** Whether the node has the address, or would take it. */
+    public boolean takesPart() {
+      return master() || state.equals("BACKUP");
+    }
   }
 
   /**
@@ -112,7 +117,6 @@ public record NodeReport(
    * @param redirect why the API servers' port of the virtual IPs does not lead to the load
    *     balancers; empty if it does or need not, null from an older agent
    */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record Config(
       long generation,
       @Nullable String hash,
@@ -128,7 +132,6 @@ public record NodeReport(
    *     nodes that gave no answer
    * @param down names of the nodes whose API server it considers down; empty from an older agent
    */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record LoadBalancer(
       boolean healthy,
       int backendsUp,
@@ -143,7 +146,6 @@ public record NodeReport(
   }
 
   /** {@code server}: the API server's URL in the node's kubelet.conf; empty if not readable. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record Kubelet(String server) {
     public Kubelet {
       server = server == null ? "" : server;
@@ -155,7 +157,6 @@ public record NodeReport(
    *
    * @param mac its hardware address; null if it has none, or from an older agent
    */
-  @JsonIgnoreProperties(ignoreUnknown = true)
   public record Nic(String name, @Nullable String mac, List<IpPrefix> addresses) {
     public Nic {
       addresses = List.copyOf(addresses);
@@ -206,10 +207,14 @@ public record NodeReport(
         nodes);
   }
 
+  public Optional<Vrrp> vrrp(IpAddress address) {
+    return vrrp.stream().filter(instance -> instance.address().equals(address)).findFirst();
+  }
+
   /** Virtual IPs on which clients reach this node. */
   public List<IpAddress> held() {
     return vrrp.stream()
-        .filter(v -> v.present() && (!v.routed() || v.state().equals("MASTER")))
+        .filter(v -> v.present() && (!v.routed() || v.master()))
         .map(Vrrp::address)
         .sorted()
         .toList();
@@ -222,9 +227,7 @@ public record NodeReport(
 
   /** Whether the node holds the addresses or could take them over at once. */
   public boolean mayHold() {
-    return healthyLoadBalancers() > 0
-        && !vrrp.isEmpty()
-        && vrrp.stream().allMatch(v -> v.state().equals("MASTER") || v.state().equals("BACKUP"));
+    return healthyLoadBalancers() > 0 && !vrrp.isEmpty() && vrrp.stream().allMatch(Vrrp::takesPart);
   }
 
   /**

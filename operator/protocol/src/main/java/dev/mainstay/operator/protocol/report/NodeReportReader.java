@@ -1,6 +1,7 @@
 package dev.mainstay.operator.protocol.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
 
@@ -9,7 +10,10 @@ public record NodeReportReader(ObjectMapper json) {
   /** Empty if the text is not a report. */
   public Optional<NodeReport.Answer> read(String text) {
     try {
-      return Optional.ofNullable(json.readValue(text, NodeReport.Answer.class));
+      return Optional.ofNullable(
+          json.readerFor(NodeReport.Answer.class)
+              .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+              .readValue(text));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }

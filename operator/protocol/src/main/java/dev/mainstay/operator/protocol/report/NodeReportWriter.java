@@ -1,10 +1,10 @@
 package dev.mainstay.operator.protocol.report;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,133 +12,90 @@ import org.jspecify.annotations.Nullable;
  * the agent's memory here.
  */
 public final class NodeReportWriter {
-  private final StringBuilder out = new StringBuilder(1024);
-
   private NodeReportWriter() {}
 
   public static String of(NodeReport.Answer answer) {
-    var json = new NodeReportWriter();
-    json.value(answer(answer));
-    return json.out.toString();
-  }
-
-  /** A name and its value; null values are left out. */
-  private record Field(String name, @Nullable Object value) {}
-
-  private static List<Field> answer(NodeReport.Answer answer) {
     NodeReport report = answer.report();
-    NodeReport.Answer.Agent agent = answer.agent();
-    NodeReport.Config config = report.config();
-    NodeReport.Kubelet kubelet = report.kubelet();
-    return List.of(
-        new Field("node", report.node()),
-        new Field("slot", answer.slot()),
-        new Field(
-            "agent",
-            agent == null
-                ? null
-                : List.of(new Field("version", agent.version()), new Field("time", agent.time()))),
-        new Field("vrrp", report.vrrp().stream().map(NodeReportWriter::vrrp).toList()),
-        new Field("config", config == null ? null : config(config)),
-        new Field("loadBalancers", loadBalancers(report.loadBalancers())),
-        new Field("interfaces", report.interfaces().stream().map(NodeReportWriter::nic).toList()),
-        new Field("listening", report.listening()),
-        new Field("speaksVrrp", report.speaksVrrp()),
-        new Field(
-            "kubelet", kubelet == null ? null : List.of(new Field("server", kubelet.server()))),
-        new Field("woken", report.woken().isEmpty() ? null : new TreeMap<>(report.woken())),
-        new Field(
-            "alsoAnswering",
-            report.alsoAnswering().isEmpty() ? null : new TreeMap<>(report.alsoAnswering())),
-        new Field("excluded", report.excluded().isEmpty() ? null : report.excluded()));
+    return new Json()
+        .with("node", report.node())
+        .with("slot", answer.slot())
+        .with("agent", answer.agent())
+        .with("vrrp", report.vrrp())
+        .with("config", report.config())
+        .with("loadBalancers", report.loadBalancers())
+        .with("interfaces", report.interfaces())
+        .with("listening", report.listening())
+        .with("speaksVrrp", report.speaksVrrp())
+        .with("kubelet", report.kubelet())
+        .with("woken", report.woken().isEmpty() ? null : report.woken())
+        .with("alsoAnswering", report.alsoAnswering().isEmpty() ? null : report.alsoAnswering())
+        .with("excluded", report.excluded().isEmpty() ? null : report.excluded())
+        .toString();
   }
 
-  private static List<Field> vrrp(NodeReport.Vrrp vrrp) {
-    return List.of(
-        new Field("address", vrrp.address()),
-        new Field("interface", vrrp.iface()),
-        new Field("state", vrrp.state()),
-        new Field("since", vrrp.since()),
-        new Field("present", vrrp.present()));
+  /** An object. Null values are left out. */
+  private static final class Json {
+    private final StringJoiner fields = new StringJoiner(",", "{", "}");
+
+    Json with(Object name, @Nullable Object value) {
+      if (value != null) {
+        fields.add(quoted(name.toString()) + ":" + json(value));
+      }
+      return this;
+    }
+
+    @Override
+    public String toString() {
+      return fields.toString();
+    }
   }
 
-  private static List<Field> config(NodeReport.Config config) {
-    return List.of(
-        new Field("generation", config.generation()),
-        new Field("hash", config.hash()),
-        new Field("refused", config.refused()),
-        new Field("redirect", config.redirect()));
-  }
-
-  private static Map<String, Object> loadBalancers(Map<String, NodeReport.LoadBalancer> all) {
-    Map<String, Object> written = new TreeMap<>();
-    all.forEach(
-        (name, one) ->
-            written.put(
-                name,
-                List.of(
-                    new Field("healthy", one.healthy()),
-                    new Field("backendsUp", one.backendsUp()),
-                    new Field("configHash", one.configHash()),
-                    new Field("passes", one.passes()),
-                    new Field("checkCodes", new TreeMap<>(one.checkCodes())),
-                    new Field("down", one.down()))));
-    return written;
-  }
-
-  private static List<Field> nic(NodeReport.Nic nic) {
-    return List.of(
-        new Field("name", nic.name()),
-        new Field("mac", nic.mac()),
-        new Field("addresses", nic.addresses()));
-  }
-
-  private void value(Object value) {
-    switch (value) {
+  /** Something whose text is the value in JSON. */
+  private static Object json(Object value) {
+    return switch (value) {
+      case NodeReport.Answer.Agent agent ->
+          new Json().with("version", agent.version()).with("time", agent.time());
+      case NodeReport.Vrrp vrrp ->
+          new Json()
+              .with("address", vrrp.address())
+              .with("interface", vrrp.iface())
+              .with("state", vrrp.state())
+              .with("since", vrrp.since())
+              .with("present", vrrp.present());
+      case NodeReport.Config config ->
+          new Json()
+              .with("generation", config.generation())
+              .with("hash", config.hash())
+              .with("refused", config.refused())
+              .with("redirect", config.redirect());
+      case NodeReport.LoadBalancer one ->
+          new Json()
+              .with("healthy", one.healthy())
+              .with("backendsUp", one.backendsUp())
+              .with("configHash", one.configHash())
+              .with("passes", one.passes())
+              .with("checkCodes", one.checkCodes())
+              .with("down", one.down());
+      case NodeReport.Nic nic ->
+          new Json()
+              .with("name", nic.name())
+              .with("mac", nic.mac())
+              .with("addresses", nic.addresses());
+      case NodeReport.Kubelet kubelet -> new Json().with("server", kubelet.server());
       case Map<?, ?> map -> {
-        List<Field> fields = new ArrayList<>();
-        map.forEach((name, one) -> fields.add(new Field(String.valueOf(name), one)));
-        object(fields);
+        var object = new Json();
+        new TreeMap<>(map).forEach(object::with);
+        yield object;
       }
-      case Collection<?> list when !list.isEmpty() && list.iterator().next() instanceof Field ->
-          object(list);
-      case Collection<?> list -> {
-        out.append('[');
-        list.forEach(
-            one -> {
-              value(one);
-              out.append(',');
-            });
-        end(']');
-      }
-      case Number _, Boolean _ -> out.append(value);
-      default -> text(value.toString());
-    }
+      case List<?> list ->
+          list.stream().map(one -> json(one).toString()).collect(Collectors.joining(",", "[", "]"));
+      case Number _, Boolean _ -> value;
+      default -> quoted(value.toString());
+    };
   }
 
-  private void object(Collection<?> fields) {
-    out.append('{');
-    for (Object one : fields) {
-      if (one instanceof Field(String name, Object value) && value != null) {
-        text(name);
-        out.append(':');
-        value(value);
-        out.append(',');
-      }
-    }
-    end('}');
-  }
-
-  /** Replaces the last comma, if there is one. */
-  private void end(char bracket) {
-    if (out.charAt(out.length() - 1) == ',') {
-      out.setLength(out.length() - 1);
-    }
-    out.append(bracket);
-  }
-
-  private void text(String text) {
-    out.append('"');
+  private static String quoted(String text) {
+    var out = new StringBuilder("\"");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c < ' ') {
@@ -147,6 +104,6 @@ public final class NodeReportWriter {
         out.append(c == '"' || c == '\\' ? "\\" : "").append(c);
       }
     }
-    out.append('"');
+    return out.append('"').toString();
   }
 }

@@ -76,6 +76,13 @@ class NodeReportTest {
   }
 
   @Test
+  void fieldsOfANewerAgentAreIgnored() {
+    String newer = FORMER.replaceAll("\\{(?=\"(?!a\"|cp-3))", "{\"newer\":[{}],");
+
+    assertThat(reader.read(newer)).contains(ANSWER);
+  }
+
+  @Test
   void oddAddressOfAnInterfaceCostsOnlyItself() {
     String odd = FORMER.replace("11/24\"", "11/24\",\"::ffff:102:304/128\",\"x\"");
 
