@@ -84,17 +84,19 @@ class ApiServerFaultsE2E {
 
   /**
    * The kubelet may see the changed pod before it sees the changed ConfigMap. By itself it would
-   * read the ConfigMap again only after a minute or more.
+   * read the ConfigMap again only at its next sync. The test puts that off for an hour instead of
+   * limiting the time, because the kubelet may need a minute to watch the ConfigMap again.
    */
   @Test
   void newConfigurationArrivesAfterApiServerWasKilled() {
     try (Scene scene = Scene.begin()) {
       LabNode node = scene.others().getFirst();
       String before = reportedHash(scene, node);
-      scene.cluster().faults().killProcess(node, API_SERVER, "KILL");
       String added = scene.cluster().virtualIp(1);
-      addresses(scene, scene.mainstay().virtualIp(), added);
+      setSyncFrequency(scene, node, "1h");
       try {
+        scene.cluster().faults().killProcess(node, API_SERVER, "KILL");
+        addresses(scene, scene.mainstay().virtualIp(), added);
         Waiting.until(
             "the API server of %s is back, and a text with %s is written"
                 .formatted(node.name(), added),
@@ -103,15 +105,29 @@ class ApiServerFaultsE2E {
             () -> isReady(scene, node) && written(scene, node).contains(added));
         Waiting.until(
             "keepalived of " + node.name() + " has the new configuration",
-            Duration.ofSeconds(30),
+            LONG,
             Duration.ofMillis(500),
             () -> !List.of(before, "").contains(reportedHash(scene, node)));
       } finally {
         addresses(scene, scene.mainstay().virtualIp());
+        setSyncFrequency(scene, node, "1m");
       }
 
       scene.whole("an address added while an API server was away");
     }
+  }
+
+  private static void setSyncFrequency(Scene scene, LabNode node, String time) {
+    String script =
+        """
+        sed -i -e '/^syncFrequency:/d' -e '1i syncFrequency: %s' /var/lib/kubelet/config.yaml
+        systemctl stop kubelet
+        systemctl start kubelet
+        """
+            .formatted(time);
+    scene.cluster().exec(node, "sh", "-ec", script).orThrow(script);
+    scene.cluster().awaitReady(node);
+    scene.mainstay().awaitSettled(3, 1, LONG);
   }
 
   private static void addresses(Scene scene, String... addresses) {
