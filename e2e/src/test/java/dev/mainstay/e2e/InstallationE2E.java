@@ -21,12 +21,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Ways to install Mainstay. */
 @RequiresDocker
 @Tag("whole")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InstallationE2E {
   private static final String NAME = "installation";
 
@@ -37,6 +41,7 @@ class InstallationE2E {
 
   /** Neither Argo CD nor Flux runs here, so kubectl applies the same parts in the same order. */
   @Test
+  @Order(1) // between the other tests it would cost a second start of the shared cluster
   void partsOfTheGitOpsFoldersInstallMainstay() throws IOException {
     // Given
     SharedCluster.remove();

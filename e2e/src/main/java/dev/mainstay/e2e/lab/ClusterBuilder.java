@@ -3,6 +3,8 @@ package dev.mainstay.e2e.lab;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -13,6 +15,9 @@ public final class ClusterBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(KubeadmCluster.class);
 
   static final int API_PORT = 6443;
+
+  /** Names that have a shutdown hook. Two hooks for one name would disturb each other. */
+  private static final Set<String> REMOVED_AT_EXIT = ConcurrentHashMap.newKeySet();
 
   private final String name;
   private int apiPort = API_PORT;
@@ -110,7 +115,7 @@ public final class ClusterBuilder {
       LOG.info("lab {}: removed the leftover cluster {}", name, leftover);
     }
     NodeContainers.remove(name);
-    if (!keepRunning) {
+    if (!keepRunning && REMOVED_AT_EXIT.add(name)) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> NodeContainers.remove(name)));
     }
     Subnet subnet = NodeContainers.createNetwork(NodeContainers.networkName(name), name, wanted);
