@@ -52,7 +52,7 @@ public record Node(
     return addresses.contains(address.toString());
   }
 
-  /** The address by which a node is reached among its {@code hostIps}: IPv4 if it has one. */
+  /** In a dual-stack cluster the first address may be IPv6, but the nodes are known by IPv4. */
   public static Optional<IpAddress> hostAddress(List<String> hostIps, @Nullable String hostIp) {
     return IpAddress.parseAll(hostIps).stream()
         .filter(address -> address.family() == Family.IPV4)

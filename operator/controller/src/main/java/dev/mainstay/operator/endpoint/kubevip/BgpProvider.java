@@ -7,7 +7,6 @@ import dev.mainstay.api.v1alpha1.KubeVip.Peer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
@@ -26,7 +25,7 @@ import java.util.Set;
  *
  * @param image of kube-vip
  */
-public record BgpProvider(String image, Bgp bgp) implements Provider {
+public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
   /** After this many failed checks, a node stops announcing. */
   private static final int FAILED_CHECKS = 2;
 
@@ -38,21 +37,6 @@ public record BgpProvider(String image, Bgp bgp) implements Provider {
    * So this outlasts some restarts of the container that renews it.
    */
   private static final int LIFETIME_SECONDS = 60;
-
-  @Override
-  public String name() {
-    return "kube-vip";
-  }
-
-  @Override
-  public String cause() {
-    return "KubeVip";
-  }
-
-  @Override
-  public boolean getsLeasesBack() {
-    return true;
-  }
 
   @Override
   public Verdict mayServe(Snapshot seen) {

@@ -24,20 +24,21 @@ final class Kept {
    */
   static Map<String, Set<IpAddress>> of(Snapshot seen, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
-    seen.nodeConfigs()
-        .forEach(
-            (node, text) -> {
-              Set<IpAddress> addresses = new TreeSet<>();
-              seen.addresses().stream()
-                  .filter(
-                      address ->
-                          NodeConfig.read(text).keeps(address)
-                              ? !isOver(seen, links, node, address)
-                              // The other nodes hand their addresses over to this one by VRRP.
-                              : keepaliveds(seen, links, address).equals(List.of(node)))
-                  .forEach(addresses::add);
-              kept.put(node, addresses);
-            });
+    Map<String, NodeConfig> configs = new TreeMap<>();
+    seen.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
+    configs.forEach(
+        (node, config) -> {
+          Set<IpAddress> addresses = new TreeSet<>();
+          seen.addresses().stream()
+              .filter(
+                  address ->
+                      config.keeps(address)
+                          ? !isOver(seen, links, node, address)
+                          // The other nodes hand their addresses over to this one by VRRP.
+                          : keepaliveds(configs, links, address).equals(List.of(node)))
+              .forEach(addresses::add);
+          kept.put(node, addresses);
+        });
     return kept;
   }
 
@@ -52,9 +53,10 @@ final class Kept {
   }
 
   /** Nodes that still run keepalived on the network of this address. */
-  private static List<String> keepaliveds(Snapshot seen, Connectivity links, IpAddress address) {
-    return seen.nodeConfigs().entrySet().stream()
-        .filter(entry -> NodeConfig.read(entry.getValue()).runsVrrp())
+  private static List<String> keepaliveds(
+      Map<String, NodeConfig> configs, Connectivity links, IpAddress address) {
+    return configs.entrySet().stream()
+        .filter(entry -> entry.getValue().runsVrrp())
         .map(Map.Entry::getKey)
         .filter(node -> !links.isOffline(node, address))
         .toList();

@@ -9,7 +9,6 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
-import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -31,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The provider {@code KubeVip}: the node that has the Lease of a network has its virtual IPs. */
-public final class KubeVipProvider implements Provider {
+public final class KubeVipProvider implements AnyKubeVip {
   private final String image;
   private final Lease lease;
 
@@ -44,21 +43,6 @@ public final class KubeVipProvider implements Provider {
   public KubeVipProvider(String image, Lease lease) {
     this.image = image;
     this.lease = lease;
-  }
-
-  @Override
-  public String name() {
-    return "kube-vip";
-  }
-
-  @Override
-  public String cause() {
-    return "KubeVip";
-  }
-
-  @Override
-  public boolean getsLeasesBack() {
-    return true;
   }
 
   @Override

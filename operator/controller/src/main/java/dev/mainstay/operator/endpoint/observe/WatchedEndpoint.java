@@ -38,12 +38,12 @@ final class WatchedEndpoint {
   /** By virtual IP. Each question needs one, so they are kept until something changes. */
   private volatile Map<IpAddress, Viewpoint> viewpoints = Map.of();
 
-  /** See {@link EndpointObserver} for the arguments. */
   /** {@code clientPort}: 0 for the probe of the answer port itself. */
   private record Target(IpAddress address, int answerPort, int clientPort) {}
 
   private record NodeTarget(String node, IpAddress address, int port) {}
 
+  /** See {@link EndpointObserver} for the arguments. */
   WatchedEndpoint(
       String self,
       ExecutorService threads,
