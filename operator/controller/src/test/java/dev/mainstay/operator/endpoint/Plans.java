@@ -5,13 +5,16 @@ import static dev.mainstay.operator.testing.Addresses.prefixes;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,28 @@ public final class Plans {
   public static EndpointPlan of(ControlPlaneEndpointSpec spec, Instance... instances) {
     return new EndpointPlan(
         "main", spec, 0, List.of(), List.of(instances), new Allocation(0, Map.of()));
+  }
+
+  /** With the API servers of these nodes, and no instance. */
+  public static EndpointPlan balancing(List<String> nodes) {
+    List<Backend> backends =
+        nodes.stream().map(n -> new Backend(n, ip("192.0.2.1"), 6443)).toList();
+    return new EndpointPlan(
+        "main", Specs.with(""), 0, backends, List.of(), new Allocation(0, Map.of()));
+  }
+
+  /** On eth0 of up to three nodes, of which cp-1 has the highest priority. */
+  public static Instance instance(IpAddress address, int routerId, int nodes, boolean preempt) {
+    String network = address.toString().contains(":") ? "2001:db8::1" : "192.0.2.1";
+    List<Integer> priorities = List.of(254, 170, 85);
+    List<Candidate> candidates =
+        IntStream.rangeClosed(1, nodes)
+            .mapToObj(
+                i ->
+                    new Candidate(
+                        "cp-" + i, "eth0", ip(network + i), priorities.get(i - 1), preempt))
+            .toList();
+    return new Instance(address, routerId, candidates);
   }
 
   /** The first plan for these nodes. */
@@ -47,15 +72,12 @@ public final class Plans {
   }
 
   public static ChildSettings settings(String... seated) {
+    return settings("mainstay/mainstay:dev", Map.of(), Set.of(seated), Layout.KUBEADM);
+  }
+
+  public static ChildSettings settings(
+      String image, Map<String, String> selector, Set<String> seated, Layout layout) {
     return new ChildSettings(
-        "main",
-        "mainstay-system",
-        0,
-        "mainstay/mainstay:dev",
-        Map.of(),
-        Set.of(seated),
-        List.of(),
-        9430,
-        Layout.KUBEADM);
+        "main", "mainstay-system", 0, image, selector, seated, List.of(), 9430, layout);
   }
 }

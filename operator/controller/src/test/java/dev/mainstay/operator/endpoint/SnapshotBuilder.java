@@ -30,6 +30,7 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -92,25 +93,17 @@ public final class SnapshotBuilder {
   public SnapshotBuilder nodes(List<NodeFacts> all) {
     for (NodeFacts facts : all) {
       node(facts.name(), facts.address(), facts.cordoned());
-      facts
-          .agent()
-          .ifPresent(
-              agent ->
-                  report(
-                      facts.name(),
-                      new NodeReport(
-                          facts.name(),
-                          List.of(),
-                          null,
-                          Map.of(),
-                          agent.interfaces().stream()
-                              .map(nic -> new NodeReport.Nic(nic.name(), null, nic.addresses()))
-                              .toList(),
-                          agent.listening(),
-                          false,
-                          null)));
+      facts.agent().ifPresent(agent -> report(facts.name(), reportOf(facts.name(), agent)));
     }
     return this;
+  }
+
+  private static NodeReport reportOf(String node, AgentFacts agent) {
+    var nics =
+        agent.interfaces().stream()
+            .map(nic -> new NodeReport.Nic(nic.name(), null, nic.addresses()))
+            .toList();
+    return new NodeReport(node, List.of(), null, Map.of(), nics, agent.listening(), false, null);
   }
 
   /** A selected node that is Ready; its agent is silent until {@link #report} says otherwise. */

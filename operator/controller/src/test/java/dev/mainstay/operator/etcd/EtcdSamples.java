@@ -27,18 +27,30 @@ public final class EtcdSamples {
 
   /** A voter that has started, on the usual ports. */
   public static Member voter(long id, String name, String host) {
-    return new Member(
-        id,
-        name,
-        false,
-        List.of("https://" + host + ":2380"),
-        List.of("https://" + host + ":2379"));
+    return member(id, name, host, false, true);
+  }
+
+  /** Until it has started, etcd knows neither its name nor its client URL. */
+  public static Member member(long id, String name, String host, boolean learner, boolean started) {
+    List<String> clients = started ? List.of("https://" + host + ":2379") : List.of();
+    List<String> peers = List.of("https://" + host + ":2380");
+    return new Member(id, started ? name : "", learner, peers, clients);
   }
 
   /** A round without zones, metrics and other nodes. */
   public static Round round(
       Instant time, List<NodeFact> nodes, boolean apiReachable, List<Answer> answers) {
-    return new Round(time, nodes, apiReachable, answers, Map.of(), "", Performance.NONE, List.of());
+    return round(time, nodes, List.of(), apiReachable, answers, Performance.NONE);
+  }
+
+  public static Round round(
+      Instant time,
+      List<NodeFact> nodes,
+      List<NodeFact> others,
+      boolean apiReachable,
+      List<Answer> answers,
+      Performance pages) {
+    return new Round(time, nodes, apiReachable, answers, Map.of(), "", pages, others);
   }
 
   /** Without {@code endpoints}, the etcd is that of kubeadm. It should survive one failure. */
@@ -57,6 +69,18 @@ public final class EtcdSamples {
     return new EtcdTargets(
         name, port, nodes, true, tolerance, endpoints, Map.of(), members, false, false, List.of(),
         layout, 0);
+  }
+
+  /** On the usual port. {@code election}: the timeout in the spec, or 0. */
+  public static EtcdTargets targets(
+      List<NodeFact> nodes,
+      List<NodeFact> others,
+      boolean api,
+      List<URI> urls,
+      Layout layout,
+      int election) {
+    return new EtcdTargets(
+        "main", 2379, nodes, api, 1, urls, Map.of(), 0, false, false, others, layout, election);
   }
 
   /** Probes an external etcd each second, and expects no fault tolerance of it. */

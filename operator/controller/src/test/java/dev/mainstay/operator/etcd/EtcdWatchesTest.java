@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,9 +34,9 @@ class EtcdWatchesTest {
   @TempDir Path secrets;
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AtomicInteger opened = new AtomicInteger();
-  private FakeEtcd etcd;
-  private FakeEtcd events;
-  private EtcdWatches watches;
+  @AutoClose private FakeEtcd etcd;
+  @AutoClose private FakeEtcd events;
+  @AutoClose private EtcdWatches watches;
 
   @BeforeEach
   void start() throws Exception {
@@ -54,13 +54,6 @@ class EtcdWatchesTest {
             },
             registry,
             secrets);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    watches.close();
-    etcd.close();
-    events.close();
   }
 
   @Test

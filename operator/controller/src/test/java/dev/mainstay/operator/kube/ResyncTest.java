@@ -12,19 +12,16 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ResyncTest {
   private final BlockingQueue<Event> told = new LinkedBlockingQueue<>();
   private volatile List<ConfigMap> cached = List.of(named("a"), named("b"));
+
+  @AutoClose("stop")
   private final Resync<ConfigMap> resync =
       new Resync<>(() -> List.copyOf(cached), Duration.ofMillis(1));
-
-  @AfterEach
-  void stop() {
-    resync.stop();
-  }
 
   @Test
   void eachResourceGetsEventsRepeatedly() throws InterruptedException {

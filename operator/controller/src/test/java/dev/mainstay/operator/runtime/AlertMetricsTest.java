@@ -3,14 +3,12 @@ package dev.mainstay.operator.runtime;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
-import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
-import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.EtcdWatches;
@@ -141,13 +139,7 @@ class AlertMetricsTest {
     new Readiness(() -> 1000, registry).reached();
     reconcileOnce();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        var observer =
-            new EndpointObserver(
-                "cp-1",
-                threads,
-                new Fetcher(new ObjectMapper(), () -> "none", System::nanoTime),
-                Clock.systemUTC(),
-                System::nanoTime);
+        var observer = EndpointSamples.observer(threads);
         var etcd = FakeEtcd.of(Mode.UP);
         var watches = watches()) {
       observer.watch(
@@ -168,20 +160,8 @@ class AlertMetricsTest {
     var endpoint = new ControlPlaneEndpoint();
     endpoint.setMetadata(new ObjectMetaBuilder().withName("main").build());
     var ready = new Condition("Ready", "True", "RolledOut", "", 1, "2026-01-01T00:00:00Z");
-    endpoint.setStatus(
-        new ControlPlaneEndpointStatus(
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            List.of(ready),
-            new ControlPlaneEndpointStatus.Probe("2026-01-01T00:00:00Z")));
+    var probe = new ControlPlaneEndpointStatus.Probe("2026-01-01T00:00:00Z");
+    endpoint.setStatus(EndpointSamples.status(null).with(List.of(ready), probe));
     return endpoint;
   }
 

@@ -19,33 +19,26 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpPagesTest {
   private final HttpClient http = HttpClient.newHttpClient();
-  private HttpPages pages;
+  @AutoClose private HttpPages pages;
 
   @BeforeEach
   void start() throws IOException {
     pages =
-        new HttpPages(
-                new InetSocketAddress(0),
-                Executors.newVirtualThreadPerTaskExecutor(),
-                new ObjectMapper(),
-                () -> new StatusToken("t", "u", Phase.RETIRING, Instant.EPOCH),
-                "mainstay-system")
+        pages(new StatusToken("t", "u", Phase.RETIRING, Instant.EPOCH))
             .check("/healthz", () -> true)
             .text("/metrics", () -> "m")
             .json("/status", () -> "s");
-  }
-
-  @AfterEach
-  void stop() {
-    pages.close();
   }
 
   @Test
@@ -81,6 +74,50 @@ class HttpPagesTest {
             "mainstay-status-token",
             "ssh -L %1$d:127.0.0.1:%1$d NODE".formatted(pages.address().getPort()));
     assertThat(code(remoteHost(), "/status", basic("anyone:t"))).isEqualTo(200);
+  }
+
+  @ParameterizedTest(name = "{0} with Accept: {1} is {2} {3}")
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          PATH    | ACCEPT                       | CODE | TYPE
+          /status | */*                          | 200  | application/json
+          /status | application/json             | 200  | application/json
+          /status | text/plain                   | 200  | text/plain; charset=utf-8
+          /status | text/plain, application/json | 200  | application/json
+          /       | */*                          | 200  | text/plain; charset=utf-8
+          /       | text/html, */*;q=0.8         | 200  | text/html; charset=utf-8
+          /else   | */*                          | 404  | text/plain; charset=utf-8
+          """)
+  void clientGetsWhatItAccepts(String path, String accept, int code, String type) throws Exception {
+    // Given
+    try (var reports = pages(StatusToken.NONE)) {
+      reports.report(
+          "/status",
+          () -> Map.of("state", "Healthy"),
+          () -> "etcd main: Healthy\n",
+          () -> "<p>Healthy</p>\n");
+      URI uri = URI.create("http://127.0.0.1:" + reports.address().getPort() + path);
+      HttpRequest request = HttpRequest.newBuilder(uri).header("Accept", accept).build();
+
+      // When
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+
+      // Then
+      assertThat(answer.statusCode()).isEqualTo(code);
+      assertThat(answer.headers().firstValue("Content-Type")).hasValue(type);
+      if (code == 200) {
+        assertThat(answer.body()).contains("Healthy").endsWith("\n");
+      }
+    }
+  }
+
+  private static HttpPages pages(StatusToken token) throws IOException {
+    var threads = Executors.newVirtualThreadPerTaskExecutor();
+    return new HttpPages(
+        new InetSocketAddress(0), threads, new ObjectMapper(), () -> token, "mainstay-system");
   }
 
   private static String basic(String credentials) {

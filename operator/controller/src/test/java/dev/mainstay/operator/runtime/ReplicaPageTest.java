@@ -28,17 +28,11 @@ class ReplicaPageTest {
             List.of());
     var nothing = new ObjectMapper().readValue("{}", EtcdTopologyStatus.class);
     var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing, null);
+    var endpoint = EndpointReport.of("main", view, List.of(), NOW);
 
     // When
     String page =
-        new ReplicaPage(
-                "cp-2",
-                NOW,
-                false,
-                false,
-                List.of(EndpointReport.of("main", view, List.of(), NOW)),
-                List.of(etcd))
-            .text();
+        new ReplicaPage("cp-2", NOW, false, false, List.of(endpoint), List.of(etcd)).text();
 
     // Then
     assertThat(page)

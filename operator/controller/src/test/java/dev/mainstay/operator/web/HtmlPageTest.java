@@ -1,12 +1,13 @@
 package dev.mainstay.operator.web;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
@@ -15,7 +16,6 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
 import dev.mainstay.operator.etcd.report.EtcdReport;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Test;
 /** The status page in a browser, after the holder cp-1 has died. */
 class HtmlPageTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:14:15Z");
-  private static final IpAddress VIP = ip("192.0.2.100");
 
   private static final String ETCD =
       """
@@ -149,9 +148,8 @@ class HtmlPageTest {
   @Test
   void memberIsNotKnownWithoutMemberList() throws IOException {
     // Given
-    var sights = Map.of("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
-    var endpoint =
-        EndpointReport.of("main", new EndpointView(Map.of(), sights, List.of()), List.of(), NOW);
+    var seen = EndpointSamples.view(new NodeSight("cp-2", report("cp-2", true), NOW, 0));
+    var endpoint = EndpointReport.of("main", seen, List.of(), NOW);
 
     // When
     StatusView view = StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), NOW, "");
@@ -214,14 +212,7 @@ class HtmlPageTest {
 
   private static NodeReport report(String node, boolean holds) {
     var balancer = new LoadBalancer(true, 2, "", true, Map.of(), List.of("cp-1"));
-    return new NodeReport(
-        node,
-        List.of(new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds)),
-        null,
-        Map.of("a", balancer, "b", balancer),
-        List.of(),
-        List.of(),
-        true,
-        null);
+    var vrrp = new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds);
+    return EndpointSamples.speakingVrrp(node, Map.of("a", balancer, "b", balancer), vrrp);
   }
 }

@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** Short forms for the addresses in tests. */
 public final class Addresses {
+  /** The virtual IP of most tests. */
+  public static final IpAddress VIP = ip("192.0.2.100");
+
   private Addresses() {}
 
   public static IpAddress ip(String text) {

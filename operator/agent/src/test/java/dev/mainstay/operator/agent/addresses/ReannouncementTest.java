@@ -45,14 +45,12 @@ class ReannouncementTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (String round : rounds.split(" ", -1)) {
-      SnapshotBuilder snapshot = at(0).with(BOTH).state(state);
-      actions.addAll(
-          reannouncement.next(
-              (round.equals("silent")
-                      ? snapshot.loadBalancers(loadBalancer(false, 0))
-                      : snapshot.loadBalancers(loadBalancer(true, Integer.parseInt(round))))
-                  .observe(),
-              fault));
+      var balancer =
+          round.equals("silent")
+              ? loadBalancer(false, 0)
+              : loadBalancer(true, Integer.parseInt(round));
+      SnapshotBuilder snapshot = at(0).with(BOTH).state(state).loadBalancers(balancer);
+      actions.addAll(reannouncement.next(snapshot.observe(), fault));
     }
 
     // Then

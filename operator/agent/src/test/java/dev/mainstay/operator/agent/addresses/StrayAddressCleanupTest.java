@@ -8,6 +8,7 @@ import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,13 +37,10 @@ class StrayAddressCleanupTest {
 
     // Then
     assertThat(actions).isEmpty();
+    var removal =
+        new Remove(new AddressSelection.Copies(ADDRESS, null), "keepalived does not hold it");
     assertThat(strays.next(at(3000).state(state).has(nic, "192.0.2.100/24").observe(), fault))
-        .isEqualTo(
-            removed
-                ? List.of(
-                    new Remove(
-                        new AddressSelection.Copies(ADDRESS, null), "keepalived does not hold it"))
-                : List.of());
+        .isEqualTo(removed ? List.of(removal) : List.of());
   }
 
   @Test
@@ -65,14 +63,8 @@ class StrayAddressCleanupTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
-      actions.addAll(
-          strays.next(
-              at(millis)
-                  .with(ConfigBuilder.singleNode())
-                  .state("FAULT")
-                  .has("eth0", "192.0.2.100/24")
-                  .observe(),
-              ""));
+      SnapshotBuilder single = at(millis).with(ConfigBuilder.singleNode()).state("FAULT");
+      actions.addAll(strays.next(single.has("eth0", "192.0.2.100/24").observe(), ""));
     }
 
     // Then

@@ -69,29 +69,17 @@ class ReportBuilderTest {
 
   @Test
   void reportsOnlyUsefulInterfacesAndNotTooMany() {
-    assertThat(
-            ReportBuilder.interfaces(
-                List.of(
-                    new Link("lo", true, true, null, prefixes("127.0.0.1/8")),
-                    new Link("down", false, false, null, prefixes("192.0.2.1/24")),
-                    new Link("empty", true, false, null, prefixes()))))
-        .isEmpty();
-    assertThat(
-            ReportBuilder.interfaces(
-                IntStream.range(0, 100)
-                    .mapToObj(
-                        i ->
-                            new Link(
-                                "e" + i,
-                                true,
-                                false,
-                                null,
-                                Collections.nCopies(5, IpPrefix.of("192.0.2.1/24"))))
-                    .toList()))
-        .satisfies(
-            nics ->
-                assertThat(nics.stream().mapToInt(nic -> nic.addresses().size()).sum())
-                    .isEqualTo(256));
+    List<Link> useless =
+        List.of(
+            new Link("lo", true, true, null, prefixes("127.0.0.1/8")),
+            new Link("down", false, false, null, prefixes("192.0.2.1/24")),
+            new Link("empty", true, false, null, prefixes()));
+    List<IpPrefix> five = Collections.nCopies(5, IpPrefix.of("192.0.2.1/24"));
+    List<Link> many =
+        IntStream.range(0, 100).mapToObj(i -> new Link("e" + i, true, false, null, five)).toList();
+
+    assertThat(ReportBuilder.interfaces(useless)).isEmpty();
+    assertThat(ReportBuilder.interfaces(many)).flatMap(Nic::addresses).hasSize(256);
   }
 
   private NodeReport next(SnapshotBuilder snapshot, String fault, String now) {

@@ -135,16 +135,9 @@ class AllocationsTest {
     Optional<Allocation> found = Allocations.lost(status(new Ports(9453, 9454)));
 
     // Then
-    assertThat(found)
-        .contains(
-            new Allocation(
-                1,
-                Map.of(
-                    ip("192.0.2.100"),
-                    new Allocation.Instance(
-                        77,
-                        Map.of(
-                            "b", new Seat(254, "eth1", null), "a", new Seat(170, "eth1", null))))));
+    var seats = Map.of("b", new Seat(254, "eth1", null), "a", new Seat(170, "eth1", null));
+    var instance = new Allocation.Instance(77, seats);
+    assertThat(found).contains(new Allocation(1, Map.of(ip("192.0.2.100"), instance)));
   }
 
   @Test

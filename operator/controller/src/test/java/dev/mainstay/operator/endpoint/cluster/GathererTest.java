@@ -1,16 +1,16 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
@@ -29,8 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * still runs.
  */
 class GathererTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
-
   @ParameterizedTest
   @CsvSource({
     "# nothing of it, false",
@@ -46,19 +44,8 @@ class GathererTest {
   @Test
   void addressThatAnAgentReportsIsServedAlsoWithoutConfigMap() {
     // Given
-    var report =
-        new NodeReport(
-            "cp-1",
-            List.of(new Vrrp(VIP, "eth0", "BACKUP", null, false)),
-            null,
-            Map.of(),
-            List.of(),
-            List.of(),
-            false,
-            null);
-    var view =
-        new EndpointView(
-            Map.of(), Map.of("cp-1", new NodeSight("cp-1", report, Instant.EPOCH, 9)), List.of());
+    var report = EndpointSamples.report("cp-1", new Vrrp(VIP, "eth0", "BACKUP", null, false));
+    var view = EndpointSamples.view(new NodeSight("cp-1", report, Instant.EPOCH, 9));
 
     // Then
     assertThat(Gatherer.served(List.of(VIP), List.of(), List.of(), view)).containsExactly(VIP);

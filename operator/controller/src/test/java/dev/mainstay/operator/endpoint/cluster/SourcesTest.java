@@ -3,10 +3,8 @@ package dev.mainstay.operator.endpoint.cluster;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
-import dev.mainstay.operator.endpoint.observe.EndpointObserver;
-import dev.mainstay.operator.endpoint.observe.Fetcher;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
 import io.fabric8.kubernetes.api.model.HostIP;
@@ -20,7 +18,6 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
@@ -58,9 +55,7 @@ class SourcesTest {
         KubernetesClient client =
             new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
       // Given
-      var fetcher = new Fetcher(new ObjectMapper(), () -> "", System::nanoTime);
-      var observer =
-          new EndpointObserver("self", threads, fetcher, Clock.systemUTC(), System::nanoTime);
+      var observer = EndpointSamples.observer(threads);
       var context =
           new EventSourceContext<>(
               null,

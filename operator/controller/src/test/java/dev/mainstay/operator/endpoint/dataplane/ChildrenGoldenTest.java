@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.dataplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
 import dev.mainstay.operator.kube.Labels;
@@ -25,10 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cases: {@code operator/golden/children/{case}}. */
 class ChildrenGoldenTest {
+  private static final String IMAGE = "mainstay/dataplane:dev";
   private static final LbDaemonSet.Settings LB =
-      new LbDaemonSet.Settings("mainstay/dataplane:dev", 8000, "abcdef0123");
+      new LbDaemonSet.Settings(IMAGE, 8000, "abcdef0123");
   private static final ChildSettings SETTINGS =
-      settings(
+      Plans.settings(
+          IMAGE,
           Map.of("node-role.kubernetes.io/control-plane", ""),
           Set.of("cp-1", "cp-2"),
           Layout.KUBEADM);
@@ -156,20 +159,6 @@ class ChildrenGoldenTest {
   }
 
   private static ChildSettings withoutSelector(Layout layout) {
-    return settings(Map.of(), Set.of(), layout);
-  }
-
-  private static ChildSettings settings(
-      Map<String, String> selector, Set<String> seated, Layout layout) {
-    return new ChildSettings(
-        "main",
-        "mainstay-system",
-        0,
-        "mainstay/dataplane:dev",
-        selector,
-        seated,
-        List.of(),
-        9430,
-        layout);
+    return Plans.settings(IMAGE, Map.of(), Set.of(), layout);
   }
 }

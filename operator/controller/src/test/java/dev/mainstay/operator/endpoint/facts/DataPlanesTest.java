@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -14,8 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataPlanesTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
-
   @ParameterizedTest
   @CsvSource(
       useHeadersInDisplayName = true,

@@ -1,13 +1,14 @@
 package dev.mainstay.operator.endpoint.facts;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.EndpointSamples;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
-import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import java.time.Instant;
@@ -18,17 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FormerOwnersTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
-  private static final Node NODE =
-      new Node(
-          "cp-1",
-          Map.of(),
-          Optional.of(ip("192.0.2.11")),
-          List.of("192.0.2.11"),
-          List.of(),
-          false,
-          true);
-
   /**
    * Columns: addresses of cp-1 on eth0, state of its keepalived, node that kube-vip has elected,
    * expected result.
@@ -54,22 +44,22 @@ class FormerOwnersTest {
             List.of(),
             false,
             null);
-    var view =
-        new EndpointView(
-            Map.of(), Map.of("cp-1", new NodeSight("cp-1", report, Instant.EPOCH, 0)), List.of());
+    var view = EndpointSamples.view(new NodeSight("cp-1", report, Instant.EPOCH, 0));
+    var nodes =
+        new SnapshotBuilder(Specs.with("")).node("cp-1", ip("192.0.2.11"), false).build().nodes();
 
     // When
     FormerOwners owners =
         FormerOwners.of(
             List.of(VIP),
-            Map.of("cp-1", NODE),
+            nodes,
             view,
             () -> Optional.of(leader).filter(node -> !node.isEmpty()),
             false,
             true);
 
     // Then
-    String nodes = owners.of(VIP).isEmpty() ? "nobody" : String.join(" ", owners.of(VIP));
-    assertThat(nodes + " " + (owners.kubeVip() != null)).isEqualTo(found);
+    String names = owners.of(VIP).isEmpty() ? "nobody" : String.join(" ", owners.of(VIP));
+    assertThat(names + " " + (owners.kubeVip() != null)).isEqualTo(found);
   }
 }

@@ -1,8 +1,9 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,17 +85,13 @@ class HoldersTest {
   @Test
   void holderSeenOnlyByAnotherReplicaIsNamed() {
     // Given
-    Map<IpAddress, Set<String>> first = Map.of(ip("192.0.2.100"), Set.of("cp-1"));
-    Map<IpAddress, Set<String>> both = Map.of(ip("192.0.2.100"), Set.of("cp-1", "cp-2"));
-    var leader =
-        new HolderSight(Map.of(ip("192.0.2.100"), "cp-1"), first, first, Set.of("cp-1", "cp-3"));
-    var third =
-        new HolderSight(
-            Map.of(ip("192.0.2.100"), "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
+    Map<IpAddress, Set<String>> first = Map.of(VIP, Set.of("cp-1"));
+    Map<IpAddress, Set<String>> both = Map.of(VIP, Set.of("cp-1", "cp-2"));
+    var leader = new HolderSight(Map.of(VIP, "cp-1"), first, first, Set.of("cp-1", "cp-3"));
+    var third = new HolderSight(Map.of(VIP, "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
 
     // When
-    HolderViews views =
-        HolderViews.of(ip("192.0.2.100"), Map.of("cp-1", leader, "cp-3", third), false);
+    HolderViews views = HolderViews.of(VIP, Map.of("cp-1", leader, "cp-3", third), false);
 
     // Then
     assertThat(Holders.doubt(List.of(views)).orElseThrow())
@@ -119,10 +115,8 @@ class HoldersTest {
   void nodeIsSoleHolderAsFarAsKernelsTell(
       String kernels, String answer, String reports, String sole) {
     // Given
-    var sight =
-        new HolderSight(Map.of(), Map.of(), Map.of(ip("192.0.2.100"), nodes(kernels)), Set.of());
-    var answers =
-        Map.of(ip("192.0.2.100"), new AddressView("cp-" + answer, true, Instant.EPOCH, null));
+    var sight = new HolderSight(Map.of(), Map.of(), Map.of(VIP, nodes(kernels)), Set.of());
+    var answers = Map.of(VIP, new AddressView("cp-" + answer, true, Instant.EPOCH, null));
     var holders =
         new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of(), Map.of());
 
@@ -148,20 +142,17 @@ class HoldersTest {
     // Given
     Map<String, String> network = new TreeMap<>();
     set(answered).forEach(observer -> network.put(observer, "a"));
-    var views =
-        new HolderViews(ip("192.0.2.100"), Set.of("a"), Set.of("a"), network, Set.of("a"), false);
+    var views = new HolderViews(VIP, Set.of("a"), Set.of("a"), network, Set.of("a"), false);
 
     // When
     Map<IpAddress, Set<String>> seen = Holders.oneSided(List.of(views), set(replicas));
 
     // Then
-    assertThat(seen).isEqualTo(from == null ? Map.of() : Map.of(ip("192.0.2.100"), set(from)));
+    assertThat(seen).isEqualTo(from == null ? Map.of() : Map.of(VIP, set(from)));
   }
 
   private static Set<String> set(String words) {
-    return Arrays.stream(words.split(" ", -1))
-        .filter(w -> !w.isEmpty())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return new TreeSet<>(Words.of(words));
   }
 
   private static HolderViews views(String claims, String kernels, String network, String heard) {
@@ -170,8 +161,7 @@ class HoldersTest {
       String[] sides = pair.substring(3).split(">", 2);
       answers.put("cp-" + sides[0], "cp-" + sides[1]);
     }
-    return new HolderViews(
-        ip("192.0.2.100"), nodes(claims), nodes(kernels), answers, nodes(heard), false);
+    return new HolderViews(VIP, nodes(claims), nodes(kernels), answers, nodes(heard), false);
   }
 
   private static Set<String> nodes(String numbers) {

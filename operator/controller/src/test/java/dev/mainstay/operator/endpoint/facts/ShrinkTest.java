@@ -2,15 +2,14 @@ package dev.mainstay.operator.endpoint.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.facts.Shrink.Answer;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,9 +59,7 @@ class ShrinkTest {
   }
 
   private static Set<String> set(String words) {
-    return Arrays.stream(words.split(" ", -1))
-        .filter(w -> !w.isEmpty())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return new TreeSet<>(Words.of(words));
   }
 
   private static Map<String, Answer> answers(String words) {

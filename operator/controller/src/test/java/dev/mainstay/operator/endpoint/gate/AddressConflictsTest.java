@@ -1,8 +1,10 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
@@ -23,8 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AddressConflictsTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
-
   @ParameterizedTest(name = "ours {0}, found {1}: {2}")
   @CsvSource(
       useHeadersInDisplayName = true,
@@ -54,7 +54,7 @@ class AddressConflictsTest {
     }
 
     // When
-    Verdict decided = AddressConflicts.nobodyHasNewOnes(snapshot.build());
+    Verdict decided = verdict(snapshot);
 
     // Then
     assertThat(text(decided)).isEqualTo(verdict);
@@ -93,12 +93,7 @@ class AddressConflictsTest {
             Set.of());
 
     // When
-    Verdict verdict =
-        AddressConflicts.nobodyHasNewOnes(
-            snapshot()
-                .surroundings(found(Map.of(VIP, AddressProbe.Use.by(arp))))
-                .former(former)
-                .build());
+    Verdict verdict = verdict(inUseBy(arp).former(former));
 
     // Then
     assertThat(verdict instanceof Verdict.Reject r ? r.message() : text(verdict))
@@ -121,15 +116,14 @@ class AddressConflictsTest {
 
     // When
     Verdict verdict =
-        AddressConflicts.nobodyHasNewOnes(
-            snapshot()
+        verdict(
+            inUseBy("1")
                 .node(node, ip("192.0.2.11"), false)
                 .report(node, report)
                 .annotation(Labels.ADOPT, adopt)
-                .surroundings(found(Map.of(VIP, AddressProbe.Use.by("1"))))
                 .former(
-                    new FormerOwners(Map.of(VIP, Map.of("cp-1", "1")), elected, Set.of(), Set.of()))
-                .build());
+                    new FormerOwners(
+                        Map.of(VIP, Map.of("cp-1", "1")), elected, Set.of(), Set.of())));
 
     // Then
     assertThat(text(verdict)).isEqualTo(expected);
@@ -141,19 +135,17 @@ class AddressConflictsTest {
   void onlyKeepalivedThatHasNotStartedCanWaitForKubeVip(String state, String expected) {
     // Given
     var vrrp = new NodeReport.Vrrp(ip("192.0.2.101"), "eth0", state, null, false);
-    var report =
-        new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
+    var report = EndpointSamples.speakingVrrp("cp-1", Map.of(), vrrp);
 
     // When
     Verdict verdict =
-        AddressConflicts.nobodyHasNewOnes(
-            snapshot()
+        verdict(
+            inUseBy("1")
                 .node("cp-1", ip("192.0.2.11"), false)
                 .report("cp-1", report)
-                .surroundings(found(Map.of(VIP, AddressProbe.Use.by("1"))))
                 .former(
-                    new FormerOwners(Map.of(VIP, Map.of("cp-1", "1")), "cp-1", Set.of(), Set.of()))
-                .build());
+                    new FormerOwners(
+                        Map.of(VIP, Map.of("cp-1", "1")), "cp-1", Set.of(), Set.of())));
 
     // Then
     assertThat(text(verdict)).isEqualTo(expected);
@@ -169,12 +161,7 @@ class AddressConflictsTest {
     var former = new FormerOwners(Map.of(), null, Set.of(), Set.of("cp-2"));
 
     // When
-    Verdict verdict =
-        AddressConflicts.nobodyHasNewOnes(
-            snapshot()
-                .surroundings(found(Map.of(VIP, AddressProbe.Use.by("52:54:00:12:34:56"))))
-                .former(former)
-                .build());
+    Verdict verdict = verdict(inUseBy("52:54:00:12:34:56").former(former));
 
     // Then
     assertThat(text(verdict)).isEqualTo("Hold WaitingForAgents");
@@ -188,12 +175,7 @@ class AddressConflictsTest {
             "mainstay-system", Map.of("old", Set.of(VIP), "other", Set.of(ip("192.0.2.101"))));
 
     // When
-    Verdict verdict =
-        AddressConflicts.nobodyHasNewOnes(
-            snapshot()
-                .surroundings(found(Map.of(VIP, AddressProbe.Use.by("52:54:00:12:34:56"))))
-                .leftovers(leftovers)
-                .build());
+    Verdict verdict = verdict(inUseBy("52:54:00:12:34:56").leftovers(leftovers));
 
     // Then
     assertThat(text(verdict)).isEqualTo("Reject AddressInUse");
@@ -227,6 +209,14 @@ class AddressConflictsTest {
 
   private static SnapshotBuilder snapshot() {
     return new SnapshotBuilder(Specs.with(""));
+  }
+
+  private static SnapshotBuilder inUseBy(String hardwareAddress) {
+    return snapshot().surroundings(found(Map.of(VIP, AddressProbe.Use.by(hardwareAddress))));
+  }
+
+  private static Verdict verdict(SnapshotBuilder snapshot) {
+    return AddressConflicts.nobodyHasNewOnes(snapshot.build());
   }
 
   private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -57,17 +58,10 @@ class DataPlaneImagesTest {
         "",
       })
   void otherImageIsRejectedWithRemedy(String image) {
-    assertThat(verdict(image))
-        .isInstanceOfSatisfying(
-            Verdict.Reject.class,
-            r -> {
-              assertThat(r.reason()).isEqualTo(EndpointReason.IMAGE_NOT_ALLOWED);
-              assertThat(r.message())
-                  .startsWith(
-                      "ControlPlaneEndpoint main: spec.haproxyKeepalived.images.keepalived '")
-                  .contains("mirror.example.com/dp", "dataplane.image.allowedRepositories")
-                  .doesNotContain("\n");
-            });
+    assertThat(Messages.ofReject(verdict(image), EndpointReason.IMAGE_NOT_ALLOWED))
+        .startsWith("ControlPlaneEndpoint main: spec.haproxyKeepalived.images.keepalived '")
+        .contains("mirror.example.com/dp", "dataplane.image.allowedRepositories")
+        .doesNotContain("\n");
   }
 
   @Test

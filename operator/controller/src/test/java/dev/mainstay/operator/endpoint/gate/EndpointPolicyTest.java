@@ -5,6 +5,7 @@ import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
@@ -33,16 +34,10 @@ class EndpointPolicyTest {
       List.of(node("cp-1", "192.0.2.11"), node("cp-2", "192.0.2.12"), node("cp-3", "192.0.2.13"));
 
   private static NodeFacts node(String name, String address) {
-    return new NodeFacts(
-        name,
-        ip(address),
-        false,
-        Optional.of(
-            new AgentFacts(
-                List.of(
-                    new Nic("lo", prefixes("127.0.0.1/8")),
-                    new Nic("eth0", prefixes(address + "/24", "192.0.2.100/32"))),
-                List.of(22, 6443, 9100))));
+    var loopback = new Nic("lo", prefixes("127.0.0.1/8"));
+    var nic = new Nic("eth0", prefixes(address + "/24", "192.0.2.100/32"));
+    var agent = new AgentFacts(List.of(loopback, nic), List.of(22, 6443, 9100));
+    return new NodeFacts(name, ip(address), false, Optional.of(agent));
   }
 
   private static ControlPlaneEndpointSpec spec(String address, @Nullable String nic, int port) {
@@ -93,16 +88,10 @@ class EndpointPolicyTest {
     Verdict verdict = verdict(spec, NODES);
 
     // Then
-    assertThat(verdict)
-        .isInstanceOfSatisfying(
-            Verdict.Reject.class,
-            reject -> {
-              assertThat(reject.reason()).isEqualTo(expected);
-              assertThat(reject.message())
-                  .startsWith("ControlPlaneEndpoint main: ")
-                  .containsPattern("spec\\.[a-zA-Z]+(\\[0])?[.a-zA-Z]* '?[0-9a-z:]")
-                  .containsAnyOf("Choose", "Correct", "Label");
-            });
+    assertThat(Messages.ofReject(verdict, expected))
+        .startsWith("ControlPlaneEndpoint main: ")
+        .containsPattern("spec\\.[a-zA-Z]+(\\[0])?[.a-zA-Z]* '?[0-9a-z:]")
+        .containsAnyOf("Choose", "Correct", "Label");
   }
 
   @Test
@@ -117,18 +106,12 @@ class EndpointPolicyTest {
     Verdict verdict = verdict(spec("192.0.2.100", null, 8443), List.of(NODES.getFirst(), alone));
 
     // Then
-    assertThat(verdict)
-        .isInstanceOfSatisfying(
-            Verdict.Reject.class,
-            reject -> {
-              assertThat(reject.reason()).isEqualTo(EndpointReason.NO_INTERFACE_FOR_ADDRESS);
-              assertThat(reject.message())
-                  .isEqualTo(
-                      "ControlPlaneEndpoint main: the subnet of spec.virtualIPs[0].address"
-                          + " 192.0.2.100 is on interface 'br!0' of node cp-2, whose name is not of"
-                          + " the form [A-Za-z0-9][A-Za-z0-9._-]{0,14}. Correct the name there, or"
-                          + " name another in spec.virtualIPs[0].interface.");
-            });
+    assertThat(Messages.ofReject(verdict, EndpointReason.NO_INTERFACE_FOR_ADDRESS))
+        .isEqualTo(
+            "ControlPlaneEndpoint main: the subnet of spec.virtualIPs[0].address"
+                + " 192.0.2.100 is on interface 'br!0' of node cp-2, whose name is not of"
+                + " the form [A-Za-z0-9][A-Za-z0-9._-]{0,14}. Correct the name there, or"
+                + " name another in spec.virtualIPs[0].interface.");
     assertThat(verdict(spec("192.0.2.100", null, 8443), List.of(spared)))
         .isInstanceOf(Verdict.Allow.class);
   }
@@ -195,16 +178,11 @@ class EndpointPolicyTest {
 
   @Test
   void nodesWithTheSameAddressAreRejected() {
-    assertThat(
-            verdict(
-                spec("192.0.2.100", null, 8443),
-                List.of(node("cp-1", "192.0.2.11"), node("left-over", "192.0.2.11"))))
-        .isInstanceOfSatisfying(
-            Verdict.Reject.class,
-            r -> {
-              assertThat(r.reason()).isEqualTo(EndpointReason.NODES_SHARE_ADDRESS);
-              assertThat(r.message()).contains("cp-1", "left-over", "192.0.2.11", "--node-ip");
-            });
+    var nodes = List.of(node("cp-1", "192.0.2.11"), node("left-over", "192.0.2.11"));
+    Verdict verdict = verdict(spec("192.0.2.100", null, 8443), nodes);
+
+    assertThat(Messages.ofReject(verdict, EndpointReason.NODES_SHARE_ADDRESS))
+        .contains("cp-1", "left-over", "192.0.2.11", "--node-ip");
   }
 
   @Test
@@ -217,13 +195,8 @@ class EndpointPolicyTest {
     Verdict verdict = verdict(spec("192.0.3.100", null, 8443), many);
 
     // Then
-    assertThat(verdict)
-        .isInstanceOfSatisfying(
-            Verdict.Reject.class,
-            r -> {
-              assertThat(r.reason()).isEqualTo(EndpointReason.TOO_MANY_NODES);
-              assertThat(r.message()).contains("matches 65 nodes", "Correct the labels");
-            });
+    assertThat(Messages.ofReject(verdict, EndpointReason.TOO_MANY_NODES))
+        .contains("matches 65 nodes", "Correct the labels");
   }
 
   @Test

@@ -3,19 +3,18 @@ package dev.mainstay.operator.endpoint.gate;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
-import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,15 +44,7 @@ class LastBackendTest {
       throws IOException {
     // Given
     String inForce = Files.readString(Path.of("../golden/haproxy/three-nodes/haproxy.cfg"));
-    List<String> names = words(staying);
-    EndpointPlan plan =
-        new EndpointPlan(
-            "main",
-            Specs.of("virtualIPs: [{address: 192.0.2.100}]"),
-            0,
-            names.stream().map(n -> new Backend(n, ip("192.0.2.1"), 6443)).toList(),
-            List.of(),
-            new Allocation(0, Map.of()));
+    EndpointPlan plan = Plans.balancing(Words.of(staying));
 
     // When
     Verdict verdict = LastBackend.mayLeave(snapshot(down).running("lb", inForce).build(), plan);
@@ -72,16 +63,11 @@ class LastBackendTest {
     var snapshot = new SnapshotBuilder(Specs.with("")).running("vip", "# not HAProxy's");
     List.of("cp-1", "cp-2", "cp-3").forEach(node -> snapshot.node(node, ip("192.0.2.1"), false));
     for (String entry : down.isEmpty() ? new String[0] : down.split(",", -1)) {
-      List<String> away = words(entry.substring(entry.indexOf(':') + 1));
+      List<String> away = Words.of(entry.substring(entry.indexOf(':') + 1));
       var twin = new LoadBalancer(true, 3 - away.size(), "h", true, Map.of(), away);
-      snapshot.report(
-          entry.substring(0, entry.indexOf(':')),
-          new NodeReport("", null, null, Map.of("lb-a", twin), List.of(), List.of(), false, null));
+      String node = entry.substring(0, entry.indexOf(':'));
+      snapshot.report(node, EndpointSamples.report("", Map.of("lb-a", twin)));
     }
     return snapshot;
-  }
-
-  private static List<String> words(String text) {
-    return Arrays.stream(text.split(" ", -1)).filter(w -> !w.isEmpty()).toList();
   }
 }

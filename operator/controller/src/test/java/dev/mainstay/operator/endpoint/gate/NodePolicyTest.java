@@ -3,16 +3,16 @@ package dev.mainstay.operator.endpoint.gate;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,32 +32,23 @@ class NodePolicyTest {
       String listed, String incomplete, @Nullable String message) {
     // Given
     List<NodeFacts> nodes =
-        words(listed)
+        Words.of(listed).stream()
             .map(n -> new NodeFacts(n, ip("192.0.2.11"), false, Optional.empty()))
             .toList();
 
     // When
-    Verdict verdict = NodePolicy.nodesAreComplete(input(nodes, words(incomplete).toList()));
+    Verdict verdict = NodePolicy.nodesAreComplete(input(nodes, Words.of(incomplete)));
 
     // Then
     if (message == null) {
       assertThat(verdict).isInstanceOf(Verdict.Allow.class);
     } else {
-      assertThat(verdict)
-          .isInstanceOfSatisfying(
-              Verdict.Hold.class,
-              hold -> {
-                assertThat(hold.reason()).isEqualTo(EndpointReason.NODE_LIST_SHRANK);
-                assertThat(hold.message()).contains("ControlPlaneEndpoint main", message);
-              });
+      assertThat(Messages.ofHold(verdict, EndpointReason.NODE_LIST_SHRANK))
+          .contains("ControlPlaneEndpoint main", message);
     }
   }
 
   private static Snapshot input(List<NodeFacts> nodes, List<String> incomplete) {
     return new SnapshotBuilder(Specs.with("")).nodes(nodes).missing(incomplete).build();
-  }
-
-  private static Stream<String> words(String text) {
-    return Arrays.stream(text.split(" ", -1)).filter(w -> !w.isEmpty());
   }
 }

@@ -80,15 +80,10 @@ class NodeTextsTest {
     // Given
     List<NodeFacts> nodes =
         List.of(Plans.node("1", "eth0", "eth1"), Plans.node("2", "eth0", "eth1"));
+    var spec = Specs.of("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]");
 
     // When
-    Map<String, String> texts =
-        NodeTexts.of(
-            Plans.first(
-                Specs.of("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]"), nodes),
-            1,
-            Map.of(),
-            true);
+    Map<String, String> texts = NodeTexts.of(Plans.first(spec, nodes), 1, Map.of(), true);
 
     // Then
     assertThat(texts.get("cp-1").lines().map(String::strip))

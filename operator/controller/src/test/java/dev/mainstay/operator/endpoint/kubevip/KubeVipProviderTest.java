@@ -18,14 +18,17 @@ import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What runs when kube-vip moves the virtual IPs. */
@@ -37,12 +40,7 @@ class KubeVipProviderTest {
   @Test
   void agentLearnsWhichNodesShareTheirClients() throws IOException {
     // Given
-    EndpointPlan plan =
-        plan(
-            "virtualIPs: [{address: 192.0.2.100}]",
-            node("1", "eth0", "eth1"),
-            node("2", "eth0", "eth1"),
-            node("3", "eth0", "eth1"));
+    EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", 3);
 
     // When
     Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
@@ -55,7 +53,7 @@ class KubeVipProviderTest {
   void kubeVipRunsBesideNodeAgent() throws IOException {
     // Given
     Golden golden = Golden.of("children", "kube-vip");
-    EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", node("1", "eth0", "eth1"));
+    EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", 1);
 
     // When
     Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
@@ -80,8 +78,7 @@ class KubeVipProviderTest {
     EndpointPlan plan =
         plan(
             "virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}, {address: 192.0.2.101}]",
-            node("1", "eth0", "eth1"),
-            node("2", "eth0", "eth1"));
+            2);
 
     // Then
     assertThat(leases(plan, Map.of()))
@@ -110,13 +107,12 @@ class KubeVipProviderTest {
   @Test
   void leaseKeepsItsNumberWhenAnotherNetworkIsRemoved() {
     // Given
-    NodeFacts[] nodes = {node("1", "eth0", "eth1"), node("2", "eth0", "eth1")};
     EndpointPlan before =
-        plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
+        plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", 2);
 
     // When
     Map<String, String> written = NodeTexts.of(before, 1, Map.of(), Map.of(), 0, 0);
-    EndpointPlan after = plan("virtualIPs: [{address: 198.51.100.100}]", nodes);
+    EndpointPlan after = plan("virtualIPs: [{address: 198.51.100.100}]", 2);
 
     // Then
     assertThat(leases(after, written))
@@ -127,9 +123,7 @@ class KubeVipProviderTest {
   @Test
   void switchoverPassesOnlyLeaseOfItsAddress() {
     // Given
-    NodeFacts[] nodes = {node("1", "eth0", "eth1"), node("2", "eth0", "eth1")};
-    EndpointPlan plan =
-        plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", nodes);
+    EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", 2);
     Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), Map.of(), 0, 0);
     var run =
         new SwitchoverRun(
@@ -156,23 +150,13 @@ class KubeVipProviderTest {
             nodes.put(
                 node,
                 new RolloutState.Node(true, true, Optional.of(ConfigHash.of(text)), "", Set.of())));
-    List<RolloutState.Pod> pods =
-        holding.entrySet().stream()
-            .flatMap(
-                entry ->
-                    entry.getValue().stream()
-                        .map(
-                            node ->
-                                new RolloutState.Pod(
-                                    entry.getKey(),
-                                    node,
-                                    entry.getKey().text() + " of " + node,
-                                    "",
-                                    true,
-                                    true,
-                                    false,
-                                    "")))
-            .toList();
+    List<RolloutState.Pod> pods = new ArrayList<>();
+    for (Component component : holding.keySet()) {
+      for (String node : holding.get(component)) {
+        String name = component.text() + " of " + node;
+        pods.add(new RolloutState.Pod(component, node, name, "", true, true, false, ""));
+      }
+    }
     return new RolloutState(
         "ControlPlaneEndpoint main",
         Map.of(),
@@ -211,17 +195,16 @@ class KubeVipProviderTest {
   }
 
   private static Map<String, String> environment(Workload workload) {
-    return workload
-        .daemonSet()
-        .getSpec()
-        .getTemplate()
-        .getSpec()
-        .getContainers()
-        .getFirst()
-        .getEnv()
-        .stream()
+    PodSpec pod = workload.daemonSet().getSpec().getTemplate().getSpec();
+    return pod.getContainers().getFirst().getEnv().stream()
         .filter(env -> env.getValue() != null)
         .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
+  }
+
+  /** Each node has eth0 and eth1. */
+  private static EndpointPlan plan(String fields, int count) {
+    var nodes = IntStream.rangeClosed(1, count).mapToObj(i -> node("" + i, "eth0", "eth1"));
+    return plan(fields, nodes.toArray(NodeFacts[]::new));
   }
 
   private static EndpointPlan plan(String fields, NodeFacts... nodes) {

@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +22,10 @@ class AnswerPortTest {
   private static final byte[] ANSWER =
       "HTTP/1.1 200 OK\r\ncontent-length: 7\r\n\r\ncp-1 3\n".getBytes(StandardCharsets.US_ASCII);
 
+  @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private ServerSocket server;
+
+  @AutoClose private ServerSocket server;
   private AnswerPort port;
 
   @BeforeEach
@@ -32,12 +34,6 @@ class AnswerPortTest {
     port =
         new AnswerPort(
             (InetSocketAddress) server.getLocalSocketAddress(), threads, System::nanoTime);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    server.close();
-    threads.shutdownNow();
   }
 
   private void accept() {

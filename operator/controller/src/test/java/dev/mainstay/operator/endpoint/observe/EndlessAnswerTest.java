@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,18 +27,14 @@ import org.junit.jupiter.api.Test;
 class EndlessAnswerTest {
   private static final String HEAD = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n";
 
+  @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private ServerSocket server;
+
+  @AutoClose private ServerSocket server;
 
   @BeforeEach
   void listen() throws IOException {
     server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    server.close();
-    threads.shutdownNow();
   }
 
   @Test

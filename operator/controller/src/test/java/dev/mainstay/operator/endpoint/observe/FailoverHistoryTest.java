@@ -28,11 +28,15 @@ class FailoverHistoryTest {
         old, List.of(seen), now, t -> new FailoverHistory.Cause(Kind.Failover, "NodeSilent"));
   }
 
+  /** The status of an endpoint without history, when these moves have settled. */
+  private static @Nullable FailoverStatus first(Transition... seen) {
+    return merge(null, LATER, seen);
+  }
+
   @Test
   void outageIsMeasuredByReplicaOnNeitherNode() {
     // When
-    FailoverStatus status =
-        merge(null, LATER, move("a", "b", 0, 20, "b"), move("a", "b", 40, 350, "c"));
+    FailoverStatus status = first(move("a", "b", 0, 20, "b"), move("a", "b", 40, 350, "c"));
 
     // Then
     assertThat(status.total()).isEqualTo(1);
@@ -44,8 +48,7 @@ class FailoverHistoryTest {
   @Test
   void outageIsUnknownIfIndependentReplicaMissedIt() {
     // When
-    FailoverStatus status =
-        merge(null, LATER, move("a", "b", 0, 20, "b"), move("a", "b", 9, null, "c"));
+    FailoverStatus status = first(move("a", "b", 0, 20, "b"), move("a", "b", 9, null, "c"));
 
     // Then
     assertThat(status.last().outage()).isEqualTo("not measured");
@@ -54,7 +57,7 @@ class FailoverHistoryTest {
   @Test
   void outageIsUnknownUntilIndependentReplicaReports() {
     // Given
-    FailoverStatus open = merge(null, LATER, move("a", "b", 0, 20, "b"));
+    FailoverStatus open = first(move("a", "b", 0, 20, "b"));
 
     // When
     FailoverStatus told =
@@ -125,9 +128,7 @@ class FailoverHistoryTest {
   void changeOfHolderUndoneAtOnceIsNoFailover() {
     // When
     FailoverStatus status =
-        merge(
-            null,
-            LATER,
+        first(
             move("a", "b", 0, 0, "c"),
             move("b", "a", 80, 21, "c"),
             move("a", "b", 9_000, 0, "c"),
@@ -140,8 +141,7 @@ class FailoverHistoryTest {
   @Test
   void changeOfHolderUndoneLaterIsTwoFailovers() {
     // When
-    FailoverStatus status =
-        merge(null, LATER, move("a", "b", 0, 0, "c"), move("b", "a", 251, 0, "c"));
+    FailoverStatus status = first(move("a", "b", 0, 0, "c"), move("b", "a", 251, 0, "c"));
 
     // Then
     assertThat(status.total()).isEqualTo(2);
@@ -151,12 +151,8 @@ class FailoverHistoryTest {
   void briefReturnToOldHolderIsOneFailover() {
     // When
     FailoverStatus status =
-        merge(
-            null,
-            LATER,
-            move("a", "b", 0, 170, "c"),
-            move("b", "a", 200, 0, "c"),
-            move("a", "b", 230, 0, "c"));
+        first(
+            move("a", "b", 0, 170, "c"), move("b", "a", 200, 0, "c"), move("a", "b", 230, 0, "c"));
 
     // Then
     assertThat(status.total()).isEqualTo(1);
@@ -165,7 +161,7 @@ class FailoverHistoryTest {
 
   @Test
   void outageWithoutChangeOfHolderIsNoFailover() {
-    assertThat(merge(null, LATER, move("a", "a", 0, 300, "c"))).isNull();
+    assertThat(first(move("a", "a", 0, 300, "c"))).isNull();
   }
 
   @Test

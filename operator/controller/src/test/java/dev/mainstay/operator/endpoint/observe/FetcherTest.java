@@ -1,20 +1,17 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import com.sun.net.httpserver.HttpExchange;
+import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.endpoint.LocalServer.Page;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class FetcherTest {
@@ -23,17 +20,7 @@ class FetcherTest {
   /** Ports of the fetcher's connections. */
   private final Set<Integer> clients = ConcurrentHashMap.newKeySet();
 
-  private HttpServer server;
-
-  @BeforeEach
-  void start() throws IOException {
-    server = server(0);
-  }
-
-  @AfterEach
-  void stop() {
-    server.stop(0);
-  }
+  @AutoClose private LocalServer server = new LocalServer(0, "/page", this::answer);
 
   @Test
   void requestsShareConnection() {
@@ -47,14 +34,14 @@ class FetcherTest {
   }
 
   @Test
-  void restartedServerAnswersFirstRequest() throws IOException {
+  void restartedServerAnswersFirstRequest() {
     // Given
     awaitPage();
-    int port = server.getAddress().getPort();
-    server.stop(0);
+    int port = server.port();
+    server.close();
 
     // When
-    server = server(port);
+    server = new LocalServer(port, "/page", this::answer);
 
     // Then
     awaitPage();
@@ -63,30 +50,19 @@ class FetcherTest {
 
   @Test
   void errorPageIsNoAnswer() {
-    assertThat(fetcher.text(ip("127.0.0.1"), server.getAddress().getPort(), "/missing")).isEmpty();
+    assertThat(fetcher.text(ip("127.0.0.1"), server.port(), "/missing")).isEmpty();
   }
 
   private void awaitPage() {
-    int port = server.getAddress().getPort();
+    int port = server.port();
     await()
         .atMost(Duration.ofMinutes(1))
         .until(
             () -> fetcher.text(ip("127.0.0.1"), port, "/page").filter("grün"::equals).isPresent());
   }
 
-  private HttpServer server(int port) throws IOException {
-    HttpServer fresh =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-    fresh.createContext(
-        "/page",
-        exchange -> {
-          clients.add(exchange.getRemoteAddress().getPort());
-          byte[] page = "grün".getBytes(UTF_8);
-          exchange.sendResponseHeaders(200, page.length);
-          exchange.getResponseBody().write(page);
-          exchange.close();
-        });
-    fresh.start();
-    return fresh;
+  private Page answer(HttpExchange request) {
+    clients.add(request.getRemoteAddress().getPort());
+    return new Page(200, "grün");
   }
 }

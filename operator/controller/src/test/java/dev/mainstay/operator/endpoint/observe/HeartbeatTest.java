@@ -3,11 +3,10 @@ package dev.mainstay.operator.endpoint.observe;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,15 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeartbeatTest {
   private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
   private static final NodeReport REPORT =
-      new NodeReport(
-          "cp-1",
-          List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "MASTER", null, true)),
-          null,
-          Map.of(),
-          List.of(),
-          List.of(),
-          false,
-          null);
+      EndpointSamples.report(
+          "cp-1", new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "MASTER", null, true));
 
   /**
    * Each word is one answer. It consists of the agent's time (a dash for none) and the second at
@@ -69,10 +61,8 @@ class HeartbeatTest {
   @Test
   void lastReportOfSilentAgentDoesNotNameHolder() {
     // Given
-    var heard =
-        new EndpointView(Map.of(), Map.of("cp-1", after("a0 a1 a2 a3 a4 a5 a6")), List.of());
-    var silent =
-        new EndpointView(Map.of(), Map.of("cp-1", after("a0 a1 a2 a3 a4 a5 a6 a7")), List.of());
+    var heard = EndpointSamples.view(after("a0 a1 a2 a3 a4 a5 a6"));
+    var silent = EndpointSamples.view(after("a0 a1 a2 a3 a4 a5 a6 a7"));
 
     // Then
     assertThat(heard.holders(T0.plusSeconds(6)).claims()).containsKey(ip("192.0.2.100"));

@@ -1,22 +1,18 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.endpoint.LocalServer.Page;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class NodePollerTest {
@@ -28,37 +24,14 @@ class NodePollerTest {
 
   private final AtomicReference<String> body = new AtomicReference<>(REPORT);
   private final AtomicReference<String> token = new AtomicReference<>("t");
-  private HttpServer server;
-  private Fetcher fetcher;
+  private final Fetcher fetcher = new Fetcher(new ObjectMapper(), token::get, System::nanoTime);
 
-  @BeforeEach
-  void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          byte[] bytes = body.get().getBytes(UTF_8);
-          exchange.sendResponseHeaders(200, bytes.length);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
-        });
-    server.start();
-    fetcher = new Fetcher(new ObjectMapper(), token::get, System::nanoTime);
-  }
-
-  @AfterEach
-  void stop() {
-    server.stop(0);
-  }
+  @AutoClose
+  private final LocalServer server = new LocalServer(0, "/", _ -> new Page(200, body.get()));
 
   private NodePoller poller() {
     return new NodePoller(
-        "cp-1",
-        ip("127.0.0.1"),
-        server.getAddress().getPort(),
-        fetcher,
-        Clock.systemUTC(),
-        () -> {});
+        "cp-1", ip("127.0.0.1"), server.port(), fetcher, Clock.systemUTC(), () -> {});
   }
 
   private static void await(NodePoller poller, Predicate<NodeSight> expected)
@@ -106,7 +79,7 @@ class NodePollerTest {
     // When
     NodeReport.Answer answer =
         fetcher
-            .text(ip("127.0.0.1"), server.getAddress().getPort(), "/status")
+            .text(ip("127.0.0.1"), server.port(), "/status")
             .flatMap(text -> fetcher.parsed(text, NodeReport.Answer.class))
             .orElseThrow();
 

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,7 @@ class NodeSightTest {
   @CsvSource({"0, true", "6, true", "7, false", "-86400, false"})
   void silentNodeStaysSilentWhenClockIsSetBack(int seconds, boolean fresh) {
     // Given
-    var report = new NodeReport("a", List.of(), null, Map.of(), List.of(), List.of(), false, null);
+    var report = EndpointSamples.report("a");
     var sight = new NodeSight("a", report, SEEN, 600);
 
     // Then
@@ -29,16 +30,9 @@ class NodeSightTest {
   @CsvSource({"0, true", "2, true", "3, false"})
   void nodeThatDoesNotAnswerCannotHoldAnAddress(int failures, boolean mayHold) {
     // Given
-    var report =
-        new NodeReport(
-            "a",
-            List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "BACKUP", null, false)),
-            null,
-            Map.of("a", new NodeReport.LoadBalancer(true, 3, "", true, Map.of(), List.of())),
-            List.of(),
-            List.of(),
-            true,
-            null);
+    var backup = new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "BACKUP", null, false);
+    var twin = new NodeReport.LoadBalancer(true, 3, "", true, Map.of(), List.of());
+    var report = EndpointSamples.speakingVrrp("a", Map.of("a", twin), backup);
 
     // Then
     assertThat(new NodeSight("a", report, SEEN, failures).mayHold()).isEqualTo(mayHold);

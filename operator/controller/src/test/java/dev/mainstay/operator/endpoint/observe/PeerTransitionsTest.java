@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,12 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.endpoint.LocalServer.Page;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -45,27 +43,7 @@ class PeerTransitionsTest {
   private final List<Runnable> questions = new ArrayList<>();
   private final List<String> changed = new ArrayList<>();
   private volatile String page = PAGE;
-  private HttpServer server;
-
-  @BeforeEach
-  void serve() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/observations",
-        exchange -> {
-          tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
-          byte[] body = page.getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    server.start();
-  }
-
-  @AfterEach
-  void stop() {
-    server.stop(0);
-  }
+  @AutoClose private final LocalServer server = new LocalServer(0, "/observations", this::answer);
 
   @Test
   void silentPeerDoesNotNameHolders() {
@@ -82,7 +60,7 @@ class PeerTransitionsTest {
             });
     var heard = peers.holders("main", NOW.plusSeconds(12));
     var late = peers.holders("main", NOW.plusSeconds(13));
-    server.stop(0);
+    server.close();
     peers.refresh(PEER);
     var silent = peers.holders("main", NOW);
 
@@ -93,9 +71,9 @@ class PeerTransitionsTest {
             Map.of(
                 "cp-2",
                 new HolderSight(
-                    Map.of(ip("192.0.2.100"), "cp-1"),
-                    Map.of(ip("192.0.2.100"), Set.of("cp-3")),
-                    Map.of(ip("192.0.2.100"), Set.of("cp-1", "cp-3")),
+                    Map.of(VIP, "cp-1"),
+                    Map.of(VIP, Set.of("cp-3")),
+                    Map.of(VIP, Set.of("cp-1", "cp-3")),
                     Set.of("cp-1", "cp-3"))));
     assertThat(late).isEmpty();
     assertThat(silent).isEmpty();
@@ -163,7 +141,12 @@ class PeerTransitionsTest {
         new Fetcher(new ObjectMapper().registerModule(new JavaTimeModule()), () -> "t", () -> 0),
         Clock.fixed(NOW, ZoneOffset.UTC),
         threads,
-        ip("127.0.0.2").socket(server.getAddress().getPort()),
+        ip("127.0.0.2").socket(server.port()),
         changed::add);
+  }
+
+  private Page answer(HttpExchange request) {
+    tokens.add(request.getRequestHeaders().getFirst("Authorization"));
+    return new Page(200, page);
   }
 }

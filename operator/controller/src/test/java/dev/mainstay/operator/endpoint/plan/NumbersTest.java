@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.plan;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NumbersTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Leftovers NONE = new Leftovers("mainstay-system", Map.of());
   private static final Map<Integer, String> ALL_FREE = Map.of(9450, "");
 

@@ -3,17 +3,16 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.status.Line;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,19 +94,10 @@ class AnnouncementTest {
     for (String state : states.isEmpty() ? new String[0] : states.split(" ")) {
       i++;
       String node = "cp-" + i;
+      var vrrp = new Vrrp(ADDRESS, "lo", state, null, true);
       builder
           .node(node, ip("192.0.2.1" + i), false)
-          .report(
-              node,
-              new NodeReport(
-                  node,
-                  List.of(new Vrrp(ADDRESS, "lo", state, null, true)),
-                  null,
-                  Map.of(),
-                  List.of(),
-                  List.of(),
-                  false,
-                  null));
+          .report(node, EndpointSamples.report(node, vrrp));
     }
     return builder.build();
   }

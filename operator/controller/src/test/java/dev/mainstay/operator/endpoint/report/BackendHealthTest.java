@@ -3,16 +3,14 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,14 +64,10 @@ class BackendHealthTest {
   }
 
   private static Line health(NodeReport report) {
-    var spec = Specs.with("");
-    var seen = new SnapshotBuilder(spec);
+    var seen = new SnapshotBuilder(Specs.with(""));
     NODES.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
     seen.report("cp-1", report);
-    List<Backend> backends =
-        NODES.stream().map(n -> new Backend(n, ip("192.0.2.1"), 6443)).toList();
-    var plan = new EndpointPlan("main", spec, 0, backends, List.of(), new Allocation(0, Map.of()));
-    return BackendHealth.of(seen.build(), plan);
+    return BackendHealth.of(seen.build(), Plans.balancing(NODES));
   }
 
   private static LoadBalancer loadBalancer(String answers) {

@@ -21,12 +21,7 @@ class CertificateCoverageTest {
   @Test
   void conditionIsTrueWhenAllCertificatesNameAllAddresses() {
     // When
-    Line line =
-        CertificateCoverage.of(
-            VIPS,
-            NODES,
-            Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")),
-            Layout.KUBEADM);
+    Line line = ofKubeadm(Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")));
 
     // Then
     assertThat(line.truth()).isEqualTo(Truth.TRUE);
@@ -37,11 +32,8 @@ class CertificateCoverageTest {
   void missingAddressIsNamedWithServersAndCommands() {
     // When
     Line line =
-        CertificateCoverage.of(
-            VIPS,
-            NODES,
-            Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")),
-            Layout.KUBEADM);
+        ofKubeadm(
+            Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")));
 
     // Then
     assertThat(line.truth()).isEqualTo(Truth.FALSE);
@@ -73,11 +65,14 @@ class CertificateCoverageTest {
 
   @Test
   void conditionIsUnknownWithoutHandshake() {
-    assertThat(CertificateCoverage.of(VIPS, NODES, Map.of(), Layout.KUBEADM).truth())
-        .isEqualTo(Truth.UNKNOWN);
+    assertThat(ofKubeadm(Map.of()).truth()).isEqualTo(Truth.UNKNOWN);
   }
 
   private static Set<IpAddress> names(String... addresses) {
     return Set.copyOf(ips(addresses));
+  }
+
+  private static Line ofKubeadm(Map<String, Set<IpAddress>> certificates) {
+    return CertificateCoverage.of(VIPS, NODES, certificates, Layout.KUBEADM);
   }
 }

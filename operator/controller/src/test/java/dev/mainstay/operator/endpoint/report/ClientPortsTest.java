@@ -1,11 +1,10 @@
 package dev.mainstay.operator.endpoint.report;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.PortCheck.Result;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.util.HashMap;
@@ -15,8 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientPortsTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
-
   /** cp-1 is the holder. An empty cell: no replica there, or an older one. */
   @ParameterizedTest
   @CsvSource(

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ColdStartTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Map<String, Set<IpAddress>> NAMES =
       Map.of(
           "cp.lab",

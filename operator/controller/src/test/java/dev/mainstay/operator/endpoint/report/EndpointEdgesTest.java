@@ -9,11 +9,8 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.cluster.Drift;
 import dev.mainstay.operator.endpoint.cluster.PodRefusals;
-import dev.mainstay.operator.endpoint.facts.PodFacts;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.Transition;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -69,53 +66,6 @@ class EndpointEdgesTest {
             PodRefusals.explained(
                 "Error creating: pods \"a\" is forbidden: exceeded quota: few", "ns"))
         .contains("ResourceQuota of namespace ns");
-  }
-
-  @Test
-  void crashIsExplainedByEndOfLog() {
-    // Given
-    Pod pod =
-        new PodBuilder()
-            .withNewStatus()
-            .addNewInitContainerStatus()
-            .withName("check")
-            .withNewState()
-            .withNewWaiting("back-off 40s restarting failed container", "CrashLoopBackOff")
-            .endState()
-            .withNewLastState()
-            .withNewTerminated()
-            .withExitCode(1)
-            .withMessage("[NOTICE] (1) : version\n[ALERT] (1) : parsing [haproxy.cfg:12] : bad\n")
-            .endTerminated()
-            .endLastState()
-            .endInitContainerStatus()
-            .endStatus()
-            .build();
-
-    // Then
-    assertThat(PodFacts.trouble(pod))
-        .isEqualTo("check: ended with code 1, [ALERT] (1) : parsing [haproxy.cfg:12] : bad");
-  }
-
-  @Test
-  void imageThatCannotBePulledIsNamed() {
-    // Given
-    Pod pod =
-        new PodBuilder()
-            .withNewStatus()
-            .addNewContainerStatus()
-            .withName("haproxy")
-            .withImage("registry.example.com/x:1")
-            .withNewState()
-            .withNewWaiting("Back-off pulling image", "ImagePullBackOff")
-            .endState()
-            .endContainerStatus()
-            .endStatus()
-            .build();
-
-    // Then
-    assertThat(PodFacts.trouble(pod))
-        .isEqualTo("haproxy: image registry.example.com/x:1 cannot be pulled");
   }
 
   @ParameterizedTest(name = "{0} to {1} after {2} s: switchover {3}")

@@ -1,21 +1,16 @@
 package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
-import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.EndpointSamples;
+import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.endpoint.LocalServer.Page;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,33 +27,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndpointMetricsTest {
   /** The list of moves is limited to 100 entries, so a counter derived from it would stop there. */
   @Test
-  void moveCounterGrowsBeyondLengthOfHistory() throws IOException {
+  void moveCounterGrowsBeyondLengthOfHistory() {
     // Given
     var registry = new SimpleMeterRegistry();
     var answers = new AtomicInteger();
-    HttpServer address =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    address.createContext(
-        "/whoami",
-        exchange -> {
-          byte[] holder = ("cp-" + answers.incrementAndGet() % 2).getBytes(UTF_8);
-          exchange.sendResponseHeaders(200, holder.length);
-          exchange.getResponseBody().write(holder);
-          exchange.close();
-        });
-    address.start();
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var observer =
-            new EndpointObserver(
-                "cp-1",
-                threads,
-                new Fetcher(new ObjectMapper(), () -> "", System::nanoTime),
-                Clock.systemUTC(),
-                System::nanoTime)) {
+    try (var address =
+            new LocalServer(
+                0, "/whoami", _ -> new Page(200, "cp-" + answers.incrementAndGet() % 2));
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var observer = EndpointSamples.observer(threads)) {
       var metrics = new EndpointMetrics(observer, e -> Map.of(), Clock.systemUTC(), registry);
 
       // When
-      int port = address.getAddress().getPort();
+      int port = address.port();
       observer.watch(
           List.of(
               new EndpointTargets(
@@ -74,8 +55,6 @@ class EndpointMetricsTest {
                     .isGreaterThan(100);
               });
       assertThat(registry.get("mainstay.endpoint.interruptions").counter()).isNotNull();
-    } finally {
-      address.stop(0);
     }
   }
 
@@ -112,8 +91,7 @@ class EndpointMetricsTest {
       String address = node.equals("o") ? "192.0.2.11" : "192.0.2.10";
       boolean present = !node.equals("-");
       var vrrp = new NodeReport.Vrrp(ip(address), "eth0", "MASTER", null, present);
-      var report =
-          new NodeReport(name, List.of(vrrp), null, Map.of(), List.of(), List.of(), false, null);
+      var report = EndpointSamples.report(name, vrrp);
       int failures = node.equals("?") ? 1 : 0;
       sights.put(name, new NodeSight(name, report, Instant.EPOCH, failures));
     }

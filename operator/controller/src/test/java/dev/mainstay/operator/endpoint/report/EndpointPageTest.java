@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
  */
 class EndpointPageTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:14:15.926Z");
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final IpAddress SECOND = ip("192.0.2.101");
 
   @Test

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.endpoint.EndpointSamples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.Condition;
@@ -73,10 +74,5 @@ class EventTextsTest {
 
   private static Condition condition(String type, String status) {
     return new Condition(type, status, "Reason", "text", 1L, "2026-01-01T00:00:00Z");
-  }
-
-  private static ControlPlaneEndpointStatus status(FailoverStatus failover, Condition... all) {
-    return new ControlPlaneEndpointStatus(
-        1L, null, null, null, null, null, null, null, failover, null, List.of(all));
   }
 }

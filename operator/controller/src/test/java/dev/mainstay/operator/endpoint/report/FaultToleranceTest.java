@@ -3,15 +3,13 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -62,12 +60,7 @@ class FaultToleranceTest {
   void addressSurvivesIfAnotherNodeCanHoldItAndReachesAnApiServer(
       String nodes, int lost, Truth survives) {
     // Given
-    Map<String, NodeSight> sights = new HashMap<>();
-    String[] all = nodes.split(" ", -1);
-    for (int i = 0; i < all.length; i++) {
-      String node = "cp-" + (i + 1);
-      sights.put(node, sight(node, all[i]));
-    }
+    Map<String, NodeSight> sights = sights(nodes);
 
     // When
     var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, Set.of(), NOW);
@@ -86,10 +79,8 @@ class FaultToleranceTest {
   void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, Truth survives) {
     // Given
     IpAddress second = ip("198.51.100.100");
-    Map<String, NodeSight> sights = new HashMap<>();
-    sights.put("cp-1", sight("cp-1", "MASTER23"));
+    Map<String, NodeSight> sights = sights("MASTER23 BACKUP23 BACKUP23");
     sights.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
-    sights.put("cp-3", sight("cp-3", "BACKUP23"));
 
     // When
     Truth disruption =
@@ -107,8 +98,7 @@ class FaultToleranceTest {
   @CsvSource({"cp-1, FALSE", "cp-2, TRUE"})
   void cordonedNodeIsNoSuccessor(String lost, Truth survives) {
     // Given
-    Map<String, NodeSight> sights =
-        Map.of("cp-1", sight("cp-1", "MASTER22"), "cp-2", sight("cp-2", "BACKUP22"));
+    Map<String, NodeSight> sights = sights("MASTER22 BACKUP22");
 
     // When
     var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), lost, Set.of("cp-2"), NOW);
@@ -122,8 +112,7 @@ class FaultToleranceTest {
   void addressThatNoNodeRunsKeepsNoNodeFromFailing() {
     // Given
     IpAddress refused = ip("203.0.113.100");
-    Map<String, NodeSight> sights = new HashMap<>();
-    List.of("cp-1", "cp-2", "cp-3").forEach(node -> sights.put(node, sight(node, "BACKUP23")));
+    Map<String, NodeSight> sights = sights("BACKUP23 BACKUP23 BACKUP23");
 
     // When
     Truth disruption =
@@ -140,13 +129,7 @@ class FaultToleranceTest {
   void listsNodesOfAllEndpoints() {
     // Given
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var observer =
-            new EndpointObserver(
-                "cp-1",
-                threads,
-                new Fetcher(new ObjectMapper(), () -> "", System::nanoTime),
-                Clock.systemUTC(),
-                System::nanoTime)) {
+        var observer = EndpointSamples.observer(threads)) {
       observer.watch(List.of(targets("main", "cp-1", "cp-2"), targets("edge", "cp-2", "lb-1")));
 
       // When
@@ -177,8 +160,13 @@ class FaultToleranceTest {
     return builder.build();
   }
 
-  private static NodeSight sight(String node, String text) {
-    return sight(node, text, ADDRESS);
+  private static Map<String, NodeSight> sights(String nodes) {
+    Map<String, NodeSight> sights = new HashMap<>();
+    for (String text : nodes.split(" ", -1)) {
+      String node = "cp-" + (sights.size() + 1);
+      sights.put(node, sight(node, text, ADDRESS));
+    }
+    return sights;
   }
 
   private static NodeSight sight(String node, String text, IpAddress... addresses) {

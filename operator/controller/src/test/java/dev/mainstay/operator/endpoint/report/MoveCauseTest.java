@@ -1,20 +1,17 @@
 package dev.mainstay.operator.endpoint.report;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.vrrp.plan.VrrpPlan;
-import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MoveCauseTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Instant NOW = Instant.parse("2026-01-01T00:01:00Z");
 
   /**
@@ -54,18 +50,11 @@ class MoveCauseTest {
     // Given
     var up = new NodeReport.LoadBalancer(true, 3, "h", true, Map.of(), List.of());
     String old = from.equals("cp-9") ? "cp-3" : from;
-    var report =
-        new NodeReport(
-            old,
-            List.of(new NodeReport.Vrrp(VIP, "eth0", state, null, false)),
-            null,
-            haproxies == 0 ? Map.of() : haproxies == 1 ? Map.of("a", up) : Map.of("a", up, "b", up),
-            List.of(),
-            List.of(),
-            false,
-            null);
-    var view =
-        new EndpointView(Map.of(), Map.of(old, new NodeSight(old, report, NOW, polls)), List.of());
+    Map<String, NodeReport.LoadBalancer> twins =
+        haproxies == 0 ? Map.of() : haproxies == 1 ? Map.of("a", up) : Map.of("a", up, "b", up);
+    var vrrp = new NodeReport.Vrrp(VIP, "eth0", state, null, false);
+    var report = EndpointSamples.report(old, twins, vrrp);
+    var view = EndpointSamples.view(new NodeSight(old, report, NOW, polls));
     var move = new Transition(VIP, from, to, NOW.minusSeconds(3), 20, 1, "cp-3");
 
     // Then
@@ -74,13 +63,8 @@ class MoveCauseTest {
   }
 
   private static EndpointPlan plan(boolean preempt) {
-    var candidates =
-        List.of(
-            new Candidate("cp-1", "eth0", ip("192.0.2.11"), 254, preempt),
-            new Candidate("cp-2", "eth0", ip("192.0.2.12"), 170, preempt),
-            new Candidate("cp-3", "eth0", ip("192.0.2.13"), 85, preempt));
     return Plans.of(
         Specs.with("failover: {preempt: %s}".formatted(preempt)),
-        new VrrpPlan.Instance(VIP, 51, candidates));
+        Plans.instance(VIP, 51, 3, preempt));
   }
 }

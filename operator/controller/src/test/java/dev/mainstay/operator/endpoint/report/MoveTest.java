@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -9,7 +9,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MoveTest {
   private static final Instant AT = Instant.parse("2026-01-02T03:14:15Z");
-  private static final IpAddress VIP = ip("192.0.2.100");
 
   @Test
   void resourceGivesOutageAndCauseOfMoveThatItKnows() {

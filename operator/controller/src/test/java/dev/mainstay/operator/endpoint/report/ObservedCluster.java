@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 
 import dev.mainstay.api.v1alpha1.Condition;
@@ -40,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Observations of the nodes cp-1 to cp-n. All nodes are healthy unless a test changes that. */
 final class ObservedCluster {
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Instant NOW = SnapshotBuilder.NOW;
   private static final String LB = "haproxy.cfg";
   private static final String LB_HASH = ConfigHash.of(LB);

@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
@@ -26,7 +27,6 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,18 +46,8 @@ class ReporterTest {
         Map.of("this", new Memory("uid-1", () -> 0), "another", new Memory("uid-2", () -> 0));
     memories.get(replaced).replacedAt.put("cp-1", NOW.minusSeconds(10));
     var before =
-        new ControlPlaneEndpointStatus(
-            1L,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            new FailoverStatus(0L, null, null, NOW.minusSeconds(3600).toString()),
-            null,
-            List.of());
+        EndpointSamples.status(
+            new FailoverStatus(0L, null, null, NOW.minusSeconds(3600).toString()));
     var move = new Transition(ip("192.0.2.100"), "cp-1", "cp-2", NOW.minusSeconds(5), 0, 0, "cp-3");
     Snapshot seen = new SnapshotBuilder(Specs.with("")).status(before).moves(move).build();
 

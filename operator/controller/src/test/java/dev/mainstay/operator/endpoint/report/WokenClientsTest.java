@@ -1,13 +1,12 @@
 package dev.mainstay.operator.endpoint.report;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WokenClientsTest {
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
   @ParameterizedTest(name = "{0}")

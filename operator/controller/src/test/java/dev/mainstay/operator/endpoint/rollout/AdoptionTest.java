@@ -2,10 +2,10 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
 import dev.mainstay.operator.vrrp.rollout.Step.Wait;
 import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.List;
@@ -42,10 +42,8 @@ class AdoptionTest {
     cluster.owners = List.of("b");
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w -> assertThat(w.message()).contains("192.0.2.100 is on node b", "node a waits"));
+    assertThat(Messages.ofWait(cluster.next()))
+        .contains("192.0.2.100 is on node b", "node a waits");
   }
 
   @Test
@@ -68,15 +66,10 @@ class AdoptionTest {
     cluster.secondOwners = List.of("b");
 
     // Then
-    assertThat(cluster.run())
-        .last()
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w ->
-                assertThat(w.message())
-                    .contains(
-                        "192.0.2.101 is on node b, but node a has another one",
-                        "Add 192.0.2.101 to node a as well"));
+    assertThat(Messages.ofWait(cluster.run().getLast()))
+        .contains(
+            "192.0.2.101 is on node b, but node a has another one",
+            "Add 192.0.2.101 to node a as well");
   }
 
   @Test
@@ -90,9 +83,7 @@ class AdoptionTest {
     cluster.secondOwners = List.of("b");
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Wait.class, w -> assertThat(w.message()).contains("node a waits for that"));
+    assertThat(Messages.ofWait(cluster.next())).contains("node a waits for that");
   }
 
   @Test
@@ -117,12 +108,8 @@ class AdoptionTest {
     cluster.refused.put("a", "a machine that is none of the nodes has 192.0.2.100, too");
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Stop.class,
-            s ->
-                assertThat(s.message())
-                    .contains("node a does not start VRRP", "Take the address away"));
+    assertThat(Messages.ofStop(cluster.next()))
+        .contains("node a does not start VRRP", "Take the address away");
   }
 
   private static String written(List<Step> steps) {

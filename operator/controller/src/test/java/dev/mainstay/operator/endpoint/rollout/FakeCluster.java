@@ -252,7 +252,7 @@ final class FakeCluster {
                 r.component().equals(Component.VIP) && r.node().equals(holder) && others(r.node()))
             .as("keepalived of the holder %s is stopped", r.node())
             .isFalse();
-        pods.get(r.node()).put(r.component(), pod(r.node(), r.component()));
+        put(pod(r.node(), r.component()));
       }
       case WriteConfig w -> write(w.node(), w.text());
       case RestoreConfigs r -> r.texts().forEach(this::write);
@@ -304,6 +304,10 @@ final class FakeCluster {
 
   private static int priorityIn(String text) {
     return NodeConfig.read(text).vrrp(VIP).map(NodeConfig.Vrrp::priority).orElse(0);
+  }
+
+  void put(Pod pod) {
+    pods.get(pod.node()).put(pod.component(), pod);
   }
 
   /** Pods of a bad template never become ready. */

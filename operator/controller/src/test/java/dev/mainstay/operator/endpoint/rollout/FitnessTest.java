@@ -8,7 +8,7 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -61,19 +61,13 @@ class FitnessTest {
   }
 
   private boolean settled(String uid, String readySince) {
-    Pod pod =
-        new PodBuilder()
-            .withNewMetadata()
-            .withUid(uid)
-            .endMetadata()
-            .withNewStatus()
-            .addNewCondition()
-            .withType("Ready")
-            .withStatus("True")
-            .withLastTransitionTime(readySince)
-            .endCondition()
-            .endStatus()
-            .build();
+    String yaml =
+        """
+        metadata: {uid: %s}
+        status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "%s"}]}
+        """
+            .formatted(uid, readySince);
+    Pod pod = Serialization.unmarshal(yaml, Pod.class);
     return fitness.settled(PodFacts.readyStart(pod).orElseThrow());
   }
 

@@ -4,6 +4,7 @@ import static dev.mainstay.operator.endpoint.Plans.settings;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Memory;
@@ -12,8 +13,6 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.plan.Component;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,12 +52,11 @@ class LeaversTest {
   }
 
   private static Optional<NodeReport> report(String agent) {
-    List<NodeReport.Vrrp> addresses =
-        agent.equals("has left")
-            ? List.of()
-            : List.of(new NodeReport.Vrrp(ip("192.0.2.100"), "lo", "MASTER", null, true));
-    return Optional.of(
-            new NodeReport("cp-2", addresses, null, Map.of(), List.of(), List.of(), false, null))
-        .filter(report -> !agent.equals("silent"));
+    var holding = new NodeReport.Vrrp(ip("192.0.2.100"), "lo", "MASTER", null, true);
+    return switch (agent) {
+      case "silent" -> Optional.empty();
+      case "has left" -> Optional.of(EndpointSamples.report("cp-2"));
+      default -> Optional.of(EndpointSamples.report("cp-2", holding));
+    };
   }
 }

@@ -6,7 +6,6 @@ import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
-import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Apply;
 import dev.mainstay.operator.vrrp.rollout.Step.Done;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,24 +27,15 @@ class MoreComponentsTest {
   private static final Set<String> NODES = Set.of("a", "b", "c");
   private static final String TEXT = "# mainstay endpoint=main\n";
 
-  private final Map<Component, String> templates = new TreeMap<>();
-  private final Map<String, String> written = new TreeMap<>();
+  private final ThreeNodes cluster = new ThreeNodes();
   private final Map<Component, Set<String>> holding = new TreeMap<>();
-
-  /** By component, nodes whose pod still has the old template. */
-  private final Map<Component, Set<String>> old = new TreeMap<>();
-
-  /** By component, nodes whose pod is not ready. */
-  private final Map<Component, Set<String>> broken = new TreeMap<>();
-
-  private Set<String> holders = Set.of("a", "b");
 
   @BeforeEach
   void allIsRolledOut() {
-    Component.COMMON.forEach(component -> templates.put(component, "new"));
+    cluster.holders = Set.of("a", "b");
     holding.putAll(Map.of(FIRST, NODES, SECOND, NODES));
-    holding.keySet().forEach(component -> templates.put(component, "new"));
-    NODES.forEach(node -> written.put(node, TEXT));
+    holding.keySet().forEach(component -> cluster.templates.put(component, "new"));
+    NODES.forEach(node -> cluster.written.put(node, TEXT));
   }
 
   @Test
@@ -57,13 +46,13 @@ class MoreComponentsTest {
   @Test
   void theyStartWhenEveryAgentKnowsItsAddresses() {
     // Given
-    templates.keySet().removeAll(holding.keySet());
-    holders = Set.of();
-    written.remove("c");
+    cluster.templates.keySet().removeAll(holding.keySet());
+    cluster.holders = Set.of();
+    cluster.written.remove("c");
 
     // Then
     assertThat(Rollout.next(state())).isEqualTo(new WriteConfig("c", TEXT));
-    written.put("c", TEXT);
+    cluster.written.put("c", TEXT);
     assertThat(Rollout.next(state())).isEqualTo(new Apply(FIRST));
   }
 
@@ -71,8 +60,8 @@ class MoreComponentsTest {
   @Test
   void nodeThatJoinsLearnsItsAddressesBeforeOtherPodsAreReplaced() {
     // Given
-    old.put(FIRST, Set.of("b"));
-    written.remove("c");
+    cluster.old.put(FIRST, Set.of("b"));
+    cluster.written.remove("c");
 
     // Then
     assertThat(Rollout.next(state())).isEqualTo(new WriteConfig("c", TEXT));
@@ -92,12 +81,12 @@ class MoreComponentsTest {
   @Test
   void holderHandsOverWhenPodsOfOtherNetworksAreReplaced() {
     // Given
-    old.put(FIRST, Set.of("a"));
-    old.put(SECOND, Set.of("b", "c"));
+    cluster.old.put(FIRST, Set.of("a"));
+    cluster.old.put(SECOND, Set.of("b", "c"));
 
     // Then
     assertThat(Rollout.next(state())).isEqualTo(new ReplacePod(SECOND, "c", "vip-1-eth1-c"));
-    old.put(SECOND, Set.of("b"));
+    cluster.old.put(SECOND, Set.of("b"));
     assertThat(Rollout.next(state())).isEqualTo(new HandOver("a", Step.Cause.ROLL_OUT));
   }
 
@@ -105,60 +94,25 @@ class MoreComponentsTest {
   @Test
   void withoutHolderTheyAreRepairedBeforeLoadBalancers() {
     // Given
-    holders = Set.of();
-    old.put(Component.LB_A, NODES);
-    old.put(FIRST, NODES);
-    broken.put(FIRST, NODES);
+    cluster.holders = Set.of();
+    cluster.old.put(Component.LB_A, NODES);
+    cluster.old.put(FIRST, NODES);
+    cluster.broken.put(FIRST, NODES);
 
     // Then
     assertThat(Rollout.next(state())).isEqualTo(new ReplacePod(FIRST, "a", "vip-0-eth0-a"));
   }
 
   private RolloutState state() {
-    Map<Component, String> wanted = new TreeMap<>();
-    Component.COMMON.forEach(component -> wanted.put(component, "new"));
-    holding.keySet().forEach(component -> wanted.put(component, "new"));
     Map<String, Node> nodes = new TreeMap<>();
     for (String node : NODES) {
-      boolean able = broken.values().stream().noneMatch(all -> all.contains(node));
-      String runs = written.containsKey(node) ? ConfigHash.of(TEXT) : "";
+      boolean able = cluster.broken.values().stream().noneMatch(all -> all.contains(node));
+      String runs = cluster.written.containsKey(node) ? ConfigHash.of(TEXT) : "";
       nodes.put(node, new Node(true, able, Optional.of(runs), "", Set.of()));
     }
     Map<String, String> texts = new TreeMap<>();
     NODES.forEach(node -> texts.put(node, TEXT));
-    return new RolloutState(
-        "ControlPlaneEndpoint main",
-        wanted,
-        templates,
-        Set.of(),
-        Map.of(),
-        templates.keySet().stream().flatMap(this::pods).toList(),
-        nodes,
-        holders,
-        holders,
-        holders.isEmpty() ? "No node has the address." : "",
-        Map.of(),
-        Map.of(),
-        "",
-        texts,
-        written,
-        holding);
-  }
-
-  private Stream<Pod> pods(Component component) {
-    return NODES.stream()
-        .map(
-            node -> {
-              boolean works = !broken.getOrDefault(component, Set.of()).contains(node);
-              return new Pod(
-                  component,
-                  node,
-                  component.text() + "-" + node,
-                  old.getOrDefault(component, Set.of()).contains(node) ? "old" : "new",
-                  works,
-                  works,
-                  false,
-                  "");
-            });
+    String doubt = cluster.holders.isEmpty() ? "No node has the address." : "";
+    return cluster.state(holding.keySet(), nodes, doubt, texts, holding);
   }
 }

@@ -1,8 +1,10 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
@@ -14,7 +16,6 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,11 +33,7 @@ class OutcomeTest {
     // Given
     Instant since = down == null ? null : NOW.minusSeconds(down);
     Snapshot seen =
-        new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", ip("192.0.2.1"), false)
-            .sight(holder("cp-1", failures))
-            .answer(ip("192.0.2.100"), new AddressView("cp-1", down == null, NOW, since))
-            .build();
+        holders(1, failures).answer(VIP, new AddressView("cp-1", down == null, NOW, since)).build();
 
     // Then
     assertThat(pause(seen)).hasSeconds(seconds);
@@ -45,13 +42,7 @@ class OutcomeTest {
   @Test
   void firstSightOfTwoHoldersIsFollowedByNextLookSoon() {
     // Given
-    Snapshot seen =
-        new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", ip("192.0.2.1"), false)
-            .node("cp-2", ip("192.0.2.2"), false)
-            .sight(holder("cp-1", 0))
-            .sight(holder("cp-2", 0))
-            .build();
+    Snapshot seen = holders(2, 0).build();
 
     // Then
     assertThat(pause(seen)).hasSeconds(1);
@@ -61,21 +52,22 @@ class OutcomeTest {
   void lateProbeIsFollowedByNextLookSoon() {
     // Given
     Snapshot seen =
-        new SnapshotBuilder(Specs.with(""))
-            .node("cp-1", ip("192.0.2.1"), false)
-            .sight(holder("cp-1", 0))
-            .answer(ip("192.0.2.100"), new AddressView("cp-1", true, NOW.minusSeconds(3), null))
-            .build();
+        holders(1, 0).answer(VIP, new AddressView("cp-1", true, NOW.minusSeconds(3), null)).build();
 
     // Then
     assertThat(pause(seen)).hasSeconds(1);
   }
 
-  private static NodeSight holder(String node, int failures) {
-    var vrrp = new NodeReport.Vrrp(ip("192.0.2.100"), "eth0", "MASTER", null, true);
-    var report =
-        new NodeReport(node, List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
-    return new NodeSight(node, report, NOW, failures);
+  /** The nodes cp-1 to cp-n, which all report that they have the address. */
+  private static SnapshotBuilder holders(int count, int failures) {
+    var vrrp = new NodeReport.Vrrp(VIP, "eth0", "MASTER", null, true);
+    var builder = new SnapshotBuilder(Specs.with(""));
+    for (int i = 1; i <= count; i++) {
+      var report = EndpointSamples.speakingVrrp("cp-" + i, Map.of(), vrrp);
+      builder.node(report.node(), ip("192.0.2." + i), false);
+      builder.sight(new NodeSight(report.node(), report, NOW, failures));
+    }
+    return builder;
   }
 
   private static Duration pause(Snapshot seen) {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.rollout;
 import static dev.mainstay.operator.endpoint.rollout.RolloutTest.formed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -12,7 +13,6 @@ import dev.mainstay.operator.vrrp.rollout.Step.Done;
 import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
 import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
 import dev.mainstay.operator.vrrp.rollout.Step.RestoreConfigs;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
 import dev.mainstay.operator.vrrp.rollout.Step.Wait;
 import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.HashSet;
@@ -29,10 +29,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests nodes that join, leave or lose their configuration. */
 class PeersTest {
+  private FakeCluster cluster = formed("a", "b", "c");
+
   @Test
   void deletedConfigMapIsRestoredForAllNodesAtOnce() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.written.clear();
 
     // When
@@ -48,7 +49,6 @@ class PeersTest {
   @Test
   void leavingHolderHandsOverBeforeItStopsVrrp() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.candidates = new TreeSet<>(Set.of("b", "c"));
     cluster.want("v2");
 
@@ -77,7 +77,6 @@ class PeersTest {
   })
   void refusedConfigurationStopsRollOutWithRemedy(String refused, String remedy) {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.running.put("b", "# older\n");
     cluster.refused.put("b", refused);
 
@@ -85,20 +84,15 @@ class PeersTest {
     Step step = cluster.next();
 
     // Then
-    assertThat(step)
-        .isInstanceOfSatisfying(
-            Stop.class,
-            stop -> {
-              assertThat(stop.reason()).isEqualTo(EndpointReason.CONFIGURATION_REFUSED);
-              assertThat(stop.message()).contains("node b", "(" + refused + ")", remedy);
-            });
+    assertThat(Messages.ofStop(step, EndpointReason.CONFIGURATION_REFUSED))
+        .contains("node b", "(" + refused + ")", remedy);
   }
 
   /** A node that has lost its power is still Ready for forty seconds. */
   @Test
   void silentMemberIsNotBlamedOnKeepalived() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
+    cluster = formed("a", "b", "c");
 
     // When
     cluster.silent.add("c");
@@ -114,7 +108,6 @@ class PeersTest {
   @Test
   void nodeThatRefusesToStartGetsTheWantedConfigurationBeforeAnyPodIsReplaced() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.written.put("c", cluster.text("c") + "# older\n");
     cluster.running.remove("c");
     cluster.refused.put("c", "WARNING - interface eth1 for vrrp_instance does not exist");
@@ -130,7 +123,6 @@ class PeersTest {
   @Test
   void oldAgentThatRefusesToStartIsReplacedBeforeTheLoadBalancers() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.running.remove("c");
     cluster.refused.put("c", "198.51.100.13 is no address of this node");
 
@@ -145,7 +137,6 @@ class PeersTest {
   @Test
   void nodeThatDoesNotHearHolderStopsRollOut() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.running.remove("c");
     cluster.refused.put("c", "no VRRP (IP protocol 112) arrives from a, which has 192.0.2.100");
 
@@ -153,20 +144,15 @@ class PeersTest {
     Step step = cluster.next();
 
     // Then
-    assertThat(step)
-        .isInstanceOfSatisfying(
-            Stop.class,
-            stop ->
-                assertThat(stop.message())
-                    .contains("node c does not start VRRP")
-                    .contains("no VRRP (IP protocol 112) arrives from a")
-                    .contains("Allow IP protocol 112"));
+    assertThat(Messages.ofStop(step))
+        .contains("node c does not start VRRP")
+        .contains("no VRRP (IP protocol 112) arrives from a")
+        .contains("Allow IP protocol 112");
   }
 
   @Test
   void leavingNodeStaysPeerUntilItsKeepalivedHasEnded() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.candidates.remove("c");
     cluster.unselected.add("c");
     cluster.stuck.add("c");
@@ -176,13 +162,9 @@ class PeersTest {
 
     // Then
     assertThat(steps.getFirst()).isEqualTo(new RemoveConfig("c"));
-    assertThat(steps.getLast())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w ->
-                assertThat(w.message())
-                    .contains("keepalived of node c, which leaves, has not ended yet")
-                    .contains("kubelet of c", "power c off and delete its Node"));
+    assertThat(Messages.ofWait(steps.getLast()))
+        .contains("keepalived of node c, which leaves, has not ended yet")
+        .contains("kubelet of c", "power c off and delete its Node");
     assertThat(cluster.written.get("a")).contains("192.0.2.13");
 
     // And when
@@ -197,7 +179,6 @@ class PeersTest {
   @CsvSource({"a", "b"})
   void nodeWithNewAddressLeavesAndJoins(String node) {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.addresses.put(node, "192.0.2.99");
 
     // When
@@ -217,7 +198,6 @@ class PeersTest {
   @CsvSource({"a", "b"})
   void nodeWithNewInterfaceLeavesAndJoins(String node) {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.interfaces.put(node, "br0");
 
     // When
@@ -233,7 +213,7 @@ class PeersTest {
   @Test
   void singleNodeWithNewAddressIsUpdatedInPlace() {
     // Given
-    FakeCluster cluster = formed("a");
+    cluster = formed("a");
     cluster.addresses.put("a", "192.0.2.99");
 
     // Then
@@ -243,7 +223,6 @@ class PeersTest {
   @Test
   void deletedConfigurationOfNodeIsRestored() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.written.remove("a");
 
     // Then
@@ -253,7 +232,6 @@ class PeersTest {
   @Test
   void noNodeJoinsWhileMemberIsDown() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.down.add("b");
     add(cluster, "d");
 
@@ -261,16 +239,14 @@ class PeersTest {
     List<Step> steps = cluster.run();
 
     // Then
-    assertThat(steps.getLast())
-        .isInstanceOfSatisfying(
-            Wait.class, w -> assertThat(w.message()).contains("Node d joins when node b is back"));
+    assertThat(Messages.ofWait(steps.getLast())).contains("Node d joins when node b is back");
     assertThat(cluster.written).doesNotContainKey("d");
   }
 
   @Test
   void emptyPlanRemovesNoConfiguration() {
     // Given
-    FakeCluster cluster = formed("a", "b");
+    cluster = formed("a", "b");
     cluster.candidates = new TreeSet<>();
 
     // Then
@@ -280,7 +256,6 @@ class PeersTest {
   @RepeatedTest(40)
   void membersKnowEachOtherDuringRandomChanges(RepetitionInfo info) {
     var random = new Random(info.getCurrentRepetition());
-    FakeCluster cluster = formed("a", "b", "c");
     for (int round = 0; round < 12; round++) {
       String node = String.valueOf((char) ('a' + random.nextInt(6)));
       if (cluster.candidates.contains(node) && cluster.candidates.size() > 1) {
@@ -314,7 +289,6 @@ class PeersTest {
   @CsvSource({"b, c", "c, c"})
   void nodeWithNewAddressStaysWhileMemberIsDown(String moved, String down) {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.down.add(down);
     cluster.addresses.put(moved, "198.51.100.9");
 
@@ -323,16 +297,13 @@ class PeersTest {
 
     // Then
     assertThat(steps).noneMatch(RemoveConfig.class::isInstance);
-    assertThat(steps.getLast())
-        .isInstanceOfSatisfying(
-            Wait.class, w -> assertThat(w.message()).contains("when node " + down + " is back"));
+    assertThat(Messages.ofWait(steps.getLast())).contains("when node " + down + " is back");
     assertThat(cluster.running).containsKeys("a", "b", "c");
   }
 
   @Test
   void leavingNodeHandsOverItsOwnAddressDuringSplitBrain() {
     // Given: a and b both have one address, and a has another one
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.candidates = new TreeSet<>(Set.of("b", "c"));
     cluster.rivals = Set.of("a", "b");
     cluster.sole = Set.of("a");

@@ -1,52 +1,34 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import static dev.mainstay.operator.endpoint.rollout.ThreeNodes.NAMES;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
-import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
-import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Apply;
 import dev.mainstay.operator.vrrp.rollout.Step.Wait;
 import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The order of the steps while keepalived is replaced by kube-vip, or the other way round. */
 class ProviderChangeTest {
   private static final Component KUBE_VIP = Component.more("0-eth0");
-  private static final List<String> NODES = List.of("a", "b", "c");
   private static final String KEEPALIVED = "# mainstay\nvrrp_instance 192.0.2.100 {\n}\n";
   private static final String WAITING =
       "# mainstay\n# mainstay await port=0\nvrrp_instance 192.0.2.100 {\n}\n";
   private static final String LEASED = "# mainstay\n# mainstay instance network=0\n";
   private static final String KEEPING = LEASED + "# mainstay keep address=192.0.2.100/32\n";
 
-  private final Map<String, String> written = new TreeMap<>();
-  private final Map<Component, String> templates = new TreeMap<>();
+  private final ThreeNodes cluster = new ThreeNodes();
   private String wanted = LEASED;
   private Set<String> down = Set.of();
-  private Set<String> holders = Set.of("a");
-  private Map<IpAddress, Set<String>> contested = Map.of();
-
-  /** Nodes whose load balancer has an old template. */
-  private Set<String> outdated = Set.of();
-
-  /** Nodes whose agent has an old template. */
-  private Set<String> oldAgents = Set.of();
-
-  ProviderChangeTest() {
-    Component.COMMON.forEach(component -> templates.put(component, "new"));
-  }
 
   /** Its keepalived would take the address as soon as that of the holder ends. */
   @Test
@@ -65,7 +47,7 @@ class ProviderChangeTest {
     // Given
     write(KEEPALIVED, LEASED, LEASED);
     down = Set.of("a");
-    holders = Set.of();
+    cluster.holders = Set.of();
 
     // Then
     assertThat(next()).isEqualTo(new WriteConfig("a", LEASED));
@@ -77,7 +59,7 @@ class ProviderChangeTest {
     // Given
     write(KEEPING, LEASED, LEASED);
     wanted = KEEPING;
-    outdated = Set.of("a", "b", "c");
+    cluster.old.put(Component.LB_A, Set.of("a", "b", "c"));
 
     // Then
     assertThat(next()).isEqualTo(new Apply(KUBE_VIP));
@@ -86,7 +68,7 @@ class ProviderChangeTest {
   @Test
   void kubeVipEndsWhenKeepalivedWaitsOnAllNodes() {
     // Given
-    templates.put(KUBE_VIP, "new");
+    cluster.templates.put(KUBE_VIP, "new");
     wanted = WAITING;
     write(WAITING, WAITING, LEASED);
 
@@ -100,11 +82,11 @@ class ProviderChangeTest {
   @Test
   void agentsGetKeepalivedAlsoIfKubeVipIsBroken() {
     // Given
-    templates.put(KUBE_VIP, "new");
+    cluster.templates.put(KUBE_VIP, "new");
     wanted = WAITING;
     write(LEASED, LEASED, LEASED);
-    oldAgents = Set.of("a", "b", "c");
-    holders = Set.of();
+    cluster.old.put(Component.VIP, Set.of("a", "b", "c"));
+    cluster.holders = Set.of();
 
     // Then
     assertThat(next()).isEqualTo(new Step.ReplacePod(Component.VIP, "a", "vip-a"));
@@ -115,8 +97,8 @@ class ProviderChangeTest {
     // Given
     wanted = KEEPALIVED;
     write(LEASED, LEASED, LEASED);
-    oldAgents = Set.of("a", "b", "c");
-    holders = Set.of();
+    cluster.old.put(Component.VIP, Set.of("a", "b", "c"));
+    cluster.holders = Set.of();
 
     // Then
     assertThat(next()).isEqualTo(new WriteConfig("a", KEEPALIVED));
@@ -126,10 +108,10 @@ class ProviderChangeTest {
   @Test
   void kubeVipEndsAtOnceIfBothHaveTheAddress() {
     // Given
-    templates.put(KUBE_VIP, "new");
+    cluster.templates.put(KUBE_VIP, "new");
     wanted = WAITING;
     write(WAITING, LEASED, LEASED);
-    contested = Map.of(ip("192.0.2.100"), Set.of("a", "b"));
+    cluster.contested = Map.of(ip("192.0.2.100"), Set.of("a", "b"));
 
     // Then
     assertThat(next()).isEqualTo(new EndPredecessor(Set.of(KUBE_VIP)));
@@ -137,26 +119,22 @@ class ProviderChangeTest {
 
   private void write(String... texts) {
     for (int i = 0; i < texts.length; i++) {
-      written.put(NODES.get(i), texts[i]);
+      cluster.written.put(NAMES.get(i), texts[i]);
     }
   }
 
   private Step next() {
     boolean toKubeVip = !wanted.contains("vrrp_instance");
-    Map<Component, String> wantedTemplates = new TreeMap<>();
-    Component.COMMON.forEach(component -> wantedTemplates.put(component, "new"));
-    Component mover = toKubeVip || templates.containsKey(KUBE_VIP) ? KUBE_VIP : Component.VIP;
-    Map<Component, Set<String>> holding = new TreeMap<>(Map.of(mover, Set.copyOf(NODES)));
-    if (toKubeVip) {
-      wantedTemplates.put(KUBE_VIP, "new");
-      if (written.containsValue(KEEPALIVED)) {
-        holding.put(Component.VIP, Set.copyOf(NODES));
-      }
+    Component mover =
+        toKubeVip || cluster.templates.containsKey(KUBE_VIP) ? KUBE_VIP : Component.VIP;
+    Map<Component, Set<String>> holding = new TreeMap<>(Map.of(mover, Set.copyOf(NAMES)));
+    if (toKubeVip && cluster.written.containsValue(KEEPALIVED)) {
+      holding.put(Component.VIP, Set.copyOf(NAMES));
     }
     Map<String, Node> nodes = new TreeMap<>();
     Map<String, String> texts = new TreeMap<>();
-    for (String node : NODES) {
-      String text = written.getOrDefault(node, "");
+    for (String node : NAMES) {
+      String text = cluster.written.getOrDefault(node, "");
       // A node in the middle of the change cannot take an address over.
       boolean able = text.equals(KEEPALIVED);
       nodes.put(
@@ -164,45 +142,8 @@ class ProviderChangeTest {
           new Node(!down.contains(node), able, Optional.of(ConfigHash.of(text)), "", Set.of()));
       texts.put(node, wanted.equals(KEEPING) && !node.equals("a") ? LEASED : wanted);
     }
-    return Rollout.next(
-        new RolloutState(
-            "ControlPlaneEndpoint main",
-            wantedTemplates,
-            templates,
-            Set.of(),
-            Map.of(),
-            templates.keySet().stream().flatMap(this::pods).toList(),
-            nodes,
-            holders,
-            holders,
-            contested.isEmpty() ? "" : "Two nodes have it.",
-            contested,
-            Map.of(),
-            "",
-            texts,
-            written,
-            holding));
-  }
-
-  private Stream<Pod> pods(Component component) {
-    return NODES.stream()
-        .map(
-            node ->
-                new Pod(
-                    component,
-                    node,
-                    component.text() + "-" + node,
-                    template(component, node),
-                    true,
-                    true,
-                    false,
-                    ""));
-  }
-
-  private String template(Component component, String node) {
-    boolean old =
-        (component.equals(Component.LB_A) && outdated.contains(node))
-            || (component.equals(Component.VIP) && oldAgents.contains(node));
-    return old ? "old" : "new";
+    Set<Component> further = toKubeVip ? Set.of(KUBE_VIP) : Set.of();
+    String doubt = cluster.contested.isEmpty() ? "" : "Two nodes have it.";
+    return Rollout.next(cluster.state(further, nodes, doubt, texts, holding));
   }
 }

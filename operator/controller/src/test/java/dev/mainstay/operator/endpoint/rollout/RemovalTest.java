@@ -77,43 +77,29 @@ class RemovalTest {
   }
 
   private static Removal.State holding(Set<String> written, Set<String> holders) {
-    return new Removal.State(
-        written,
-        holders,
-        holders,
-        Set.of(Component.VIP),
-        Map.of(),
-        Set.of(),
-        Set.of(),
-        Duration.ofSeconds(20));
+    return state(written, holders, holders, Duration.ofSeconds(20), Component.VIP);
   }
 
   private static Removal.State unheard(Duration age) {
+    return state(Set.of("cp-1", "cp-2"), Set.of(), Set.of(), age, Component.VIP);
+  }
+
+  private static Removal.State state(
+      Set<String> written,
+      Set<String> holders,
+      Set<String> running,
+      Duration age,
+      Component... daemonSets) {
     return new Removal.State(
-        Set.of("cp-1", "cp-2"),
-        Set.of(),
-        Set.of(),
-        Set.of(Component.VIP),
-        Map.of(),
-        Set.of(),
-        Set.of(),
-        age);
+        written, holders, running, Set.of(daemonSets), Map.of(), Set.of(), Set.of(), age);
   }
 
   /** Its agent may have to keep the address, and a pod that is deleted first just drops it. */
   @Test
   void holderHasTimeOfItsOwnAfterBackupThatNeverStopped() {
     // Given: the holder was told a moment ago
-    var told =
-        new Removal.State(
-            Set.of(),
-            Set.of("cp-1"),
-            Set.of("cp-1", "cp-2"),
-            Set.of(Component.VIP),
-            Map.of(),
-            Set.of(),
-            Set.of(),
-            Removal.VRRP_LIMIT.plusSeconds(1));
+    Duration age = Removal.VRRP_LIMIT.plusSeconds(1);
+    var told = state(Set.of(), Set.of("cp-1"), Set.of("cp-1", "cp-2"), age, Component.VIP);
 
     // Then
     assertThat(Removal.next(told))
@@ -122,18 +108,9 @@ class RemovalTest {
 
   @Test
   void endpointWithoutDataPlaneIsReleasedAtOnce() {
-    assertThat(
-            Removal.next(
-                new Removal.State(
-                    Set.of(),
-                    Set.of(),
-                    Set.of(),
-                    Set.of(),
-                    Map.of(),
-                    Set.of(),
-                    Set.of(),
-                    Duration.ZERO)))
-        .isEqualTo(new Release(Set.of()));
+    var nothing = state(Set.of(), Set.of(), Set.of(), Duration.ZERO);
+
+    assertThat(Removal.next(nothing)).isEqualTo(new Release(Set.of()));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
@@ -13,7 +14,6 @@ import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Apply;
 import dev.mainstay.operator.vrrp.rollout.Step.Done;
 import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
 import dev.mainstay.operator.vrrp.rollout.Step.Wait;
 import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
 import java.util.List;
@@ -21,10 +21,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RolloutTest {
+  private FakeCluster cluster = formed("a", "b", "c");
+
   @Test
   void newEndpointIsSetUpOnce() {
     // Given
-    var cluster = new FakeCluster("a", "b", "c");
+    cluster = new FakeCluster("a", "b", "c");
 
     // When
     List<Step> steps = cluster.run();
@@ -45,7 +47,6 @@ class RolloutTest {
   @Test
   void rollOutReplacesLbAThenLbBThenKeepalived() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
 
     // When
@@ -86,7 +87,6 @@ class RolloutTest {
   @Test
   void switchoverFailsWhenHolderKeepsTopPriority() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.stuck.add("a");
     cluster.down.add("a");
     cluster.asked = "b";
@@ -105,7 +105,6 @@ class RolloutTest {
   @Test
   void failedHandOverStopsRollOutOfHolder() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.stubborn.addAll(List.of("b", "c"));
     cluster.want("v2");
 
@@ -116,20 +115,14 @@ class RolloutTest {
     assertThat(cluster.holder).isEqualTo("a");
     assertThat(cluster.status.run().result()).isEqualTo(Result.Failed);
     assertThat(cluster.written.get("b")).contains("nopreempt").doesNotContain("take");
-    assertThat(steps.getLast())
-        .isInstanceOfSatisfying(
-            Stop.class,
-            s -> {
-              assertThat(s.reason()).isEqualTo(EndpointReason.SWITCHOVER_FAILED);
-              assertThat(s.message()).contains("main", FakeCluster.VIP.toString(), "b within 60 s");
-            });
+    assertThat(Messages.ofStop(steps.getLast(), EndpointReason.SWITCHOVER_FAILED))
+        .contains("main", FakeCluster.VIP.toString(), "b within 60 s");
     assertThat(cluster.pods.get("a").get(Component.VIP).template()).isEqualTo("v1");
   }
 
   @Test
   void silentHolderStaysAndSilentBackupIsReplacedFirst() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
     cluster.silent.addAll(List.of("a", "b"));
 
@@ -154,7 +147,6 @@ class RolloutTest {
   @Test
   void agentsAreReplacedWithoutReportsOnlyWhenNoPodRuns() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
     cluster.silent.addAll(List.of("a", "b", "c"));
 
@@ -176,7 +168,7 @@ class RolloutTest {
   @Test
   void singleNodeIsReplacedWithoutHandOver() {
     // Given
-    FakeCluster cluster = formed("a");
+    cluster = formed("a");
     cluster.want("v2");
 
     // When
@@ -189,7 +181,6 @@ class RolloutTest {
   @Test
   void failedFirstPodStopsRollOutUntilTemplateIsCorrected() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.badTemplates.add("lb-a v2");
     cluster.want("v2");
 
@@ -200,27 +191,13 @@ class RolloutTest {
     assertThat(bad)
         .startsWith(new Apply(Component.LB_A), new ReplacePod(Component.LB_A, "b", "lb-a-b"))
         .hasSize(3);
-    assertThat(bad.getLast())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w ->
-                assertThat(w.message())
-                    .contains(
-                        "lb-a",
-                        "node b",
-                        "ended with code 1",
-                        "other HAProxy",
-                        "left as they are"));
+    assertThat(Messages.ofWait(bad.getLast()))
+        .contains("lb-a", "node b", "ended with code 1", "other HAProxy", "left as they are");
 
     // When the pod is out for too long
     cluster.overdue.put("b", Set.of(Component.LB_A));
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Stop.class,
-            s -> {
-              assertThat(s.reason()).isEqualTo(EndpointReason.POD_NOT_READY);
-              assertThat(s.message()).contains("ControlPlaneEndpoint main", "lb-a", "node b");
-            });
+    assertThat(Messages.ofStop(cluster.next(), EndpointReason.POD_NOT_READY))
+        .contains("ControlPlaneEndpoint main", "lb-a", "node b");
 
     // When the template is corrected
     cluster.overdue.clear();
@@ -239,22 +216,14 @@ class RolloutTest {
   @Test
   void nextPodWaitsUntilLastOneIsProven() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
     cluster.play(cluster.next());
     cluster.play(cluster.next());
-    cluster
-        .pods
-        .get("b")
-        .put(
-            Component.LB_A,
-            new Pod(Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server"));
+    cluster.put(
+        new Pod(Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server"));
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w -> assertThat(w.message()).contains("not proven", "reaches no API server"));
+    assertThat(Messages.ofWait(cluster.next())).contains("not proven", "reaches no API server");
   }
 
   /**
@@ -264,27 +233,18 @@ class RolloutTest {
   @Test
   void loadBalancerStaysWhileItsTwinIsUnproven() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
     cluster.play(cluster.next());
-    cluster
-        .pods
-        .get("b")
-        .put(
-            Component.LB_B,
-            new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer"));
+    cluster.put(new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer"));
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w -> assertThat(w.message()).contains("lb-b of node b", "it does not answer"));
+    assertThat(Messages.ofWait(cluster.next())).contains("lb-b of node b", "it does not answer");
   }
 
   @Test
   void refusedPodStopsRollOutWithReasonOfApiServer() {
     // Given
-    var cluster = new FakeCluster("a", "b", "c");
+    cluster = new FakeCluster("a", "b", "c");
     cluster.templates.put(Component.VIP, "v1");
     cluster.refusals.put(Component.VIP, "it is forbidden: violates PodSecurity. Label it.");
 
@@ -292,13 +252,8 @@ class RolloutTest {
     Step step = Rollout.next(onlyVip(cluster));
 
     // Then
-    assertThat(step)
-        .isInstanceOfSatisfying(
-            Stop.class,
-            s -> {
-              assertThat(s.reason()).isEqualTo(EndpointReason.POD_REFUSED);
-              assertThat(s.message()).contains("vip", "node a", "violates PodSecurity. Label it.");
-            });
+    assertThat(Messages.ofStop(step, EndpointReason.POD_REFUSED))
+        .contains("vip", "node a", "violates PodSecurity. Label it.");
   }
 
   private static RolloutState onlyVip(FakeCluster cluster) {
@@ -309,7 +264,6 @@ class RolloutTest {
   @Test
   void deadNodeDelaysOnlyRollOutOfKeepalived() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.down.add("c");
     cluster.want("v2");
 
@@ -320,15 +274,12 @@ class RolloutTest {
     assertThat(steps)
         .contains(new ReplacePod(Component.LB_B, "a", "lb-b-a"))
         .noneMatch(s -> s instanceof ReplacePod r && r.component().equals(Component.VIP));
-    assertThat(steps.getLast())
-        .isInstanceOfSatisfying(
-            Wait.class, w -> assertThat(w.message()).contains("Node c is not Ready", "delete"));
+    assertThat(Messages.ofWait(steps.getLast())).contains("Node c is not Ready", "delete");
   }
 
   @Test
   void rollOutWaitsWhileHolderIsInDoubt() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.want("v2");
     cluster.play(cluster.next());
     cluster.doubt = "Virtual IP 192.0.2.100 on a and b.";
@@ -341,7 +292,6 @@ class RolloutTest {
   @Test
   void changedDaemonSetIsRestoredWithoutReplacingPods() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.damaged.add(Component.LB_B);
 
     // When
@@ -354,7 +304,6 @@ class RolloutTest {
   @Test
   void restoredDaemonSetKeepsOldTemplateUntilItsTurn() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.badTemplates.add("lb-a v2");
     cluster.want("v2");
     cluster.run();

@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Decision;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
@@ -36,10 +37,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SwitchoversTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
+  private FakeCluster cluster = formed("a", "b", "c");
+
   @Test
   void requestIsCarriedOutOnceAndAnswerIsKept() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.asked = "c";
 
     // When
@@ -109,7 +111,6 @@ class SwitchoversTest {
   @Test
   void cordonedHolderHandsOverToBestNodeNotCordoned() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.cordoned.add("a");
     cluster.cordoned.add("b");
 
@@ -125,7 +126,7 @@ class SwitchoversTest {
   @Test
   void cordonedSingleNodeKeepsAddress() {
     // Given
-    FakeCluster cluster = formed("a");
+    cluster = formed("a");
     cluster.cordoned.add("a");
 
     // Then
@@ -136,23 +137,18 @@ class SwitchoversTest {
   @Test
   void cordonedHolderWithoutSuccessorIsReported() {
     // Given
-    FakeCluster cluster = formed("a", "b");
+    cluster = formed("a", "b");
     cluster.cordoned.add("a");
     cluster.down.add("b");
 
     // Then
-    assertThat(cluster.next())
-        .isInstanceOfSatisfying(
-            Wait.class,
-            w ->
-                assertThat(w.message())
-                    .contains("Node a has to hand", "Cordoned", "no other node can take it"));
+    assertThat(Messages.ofWait(cluster.next()))
+        .contains("Node a has to hand", "Cordoned", "no other node can take it");
   }
 
   @Test
   void noHandOverWhenAllNodesAreCordoned() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.cordoned.addAll(List.of("a", "b", "c"));
 
     // Then
@@ -163,7 +159,6 @@ class SwitchoversTest {
   @Test
   void rollOutAndRequestWorkWhenAllNodesAreCordoned() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.cordoned.addAll(List.of("a", "b", "c"));
     cluster.want("v2");
 
@@ -188,16 +183,10 @@ class SwitchoversTest {
   void switchoverEndsInTimeWhileEndpointIsHeldUp(
       int seconds, Result answer, @Nullable Result result) {
     // Given
+    List<String> addresses = List.of(FakeCluster.VIP.toString());
     var run =
         new SwitchoverRun(
-            "b",
-            List.of("a"),
-            List.of(FakeCluster.VIP.toString()),
-            "Requested",
-            NOW.toString(),
-            null,
-            null,
-            null);
+            "b", List.of("a"), addresses, "Requested", NOW.toString(), null, null, null);
     var status = new SwitchoverStatus(new SwitchoverRequest("b", Result.Running, null), run);
 
     // When
@@ -211,7 +200,7 @@ class SwitchoversTest {
   @Test
   void failedSwitchoverIsRevertedAndRetriedLater() {
     // Given
-    FakeCluster cluster = formed("a", "b");
+    cluster = formed("a", "b");
     cluster.stubborn.add("b");
     cluster.cordoned.add("a");
 
@@ -238,7 +227,7 @@ class SwitchoversTest {
   @Test
   void switchoverFailsWhenTargetFails() {
     // Given
-    FakeCluster cluster = waitingForStubborn("b");
+    waitForStubborn("b");
     assertThat(cluster.next()).isInstanceOf(Wait.class);
 
     // When
@@ -254,7 +243,7 @@ class SwitchoversTest {
   @Test
   void silentTargetHasFullTimeLimit() {
     // Given
-    FakeCluster cluster = waitingForStubborn("b");
+    waitForStubborn("b");
 
     // When
     cluster.silent.add("b");
@@ -271,7 +260,6 @@ class SwitchoversTest {
   @Test
   void endOfSwitchoverIsRecordedBeforeTextIsReverted() {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.lags = true;
     cluster.cordoned.add("a");
 
@@ -295,7 +283,6 @@ class SwitchoversTest {
   @ValueSource(booleans = {false, true})
   void switchoverTextStaysWhileCacheIsStale(boolean lags) {
     // Given
-    FakeCluster cluster = formed("a", "b", "c");
     cluster.lags = lags;
     cluster.stubborn.add("b");
     cluster.cordoned.add("a");
@@ -317,15 +304,13 @@ class SwitchoversTest {
     assertThat(cluster.status.run().endedAt()).isNull();
   }
 
-  /** A switchover whose configurations are written, but whose target does not take the address. */
-  private static FakeCluster waitingForStubborn(String node) {
-    FakeCluster cluster = formed("a", "b", "c");
+  /** Writes the configurations of a switchover whose target does not take the address. */
+  private void waitForStubborn(String node) {
     cluster.stubborn.add(node);
     cluster.asked = node;
     for (int i = 0; i < 4; i++) {
       cluster.play(cluster.next());
     }
-    return cluster;
   }
 
   private static Input asking(String asked, Optional<String> holder) {
@@ -350,18 +335,12 @@ class SwitchoversTest {
         Stream.of("a", "b")
             .map(node -> new Switchovers.Candidate(node, true, false, "", true, false))
             .toList();
+    var holders = Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b"));
+    var handOver = Optional.of(new HandOver("a", Step.Cause.ROLL_OUT));
+    var input = new Input("main", Instant.EPOCH, Optional.empty(), null, handOver, holders, nodes);
 
     // When
-    var decision =
-        Switchovers.decide(
-            new Switchovers.Input(
-                "main",
-                Instant.EPOCH,
-                Optional.empty(),
-                null,
-                Optional.of(new HandOver("a", Step.Cause.ROLL_OUT)),
-                Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b")),
-                nodes));
+    var decision = Switchovers.decide(input);
 
     // Then
     assertThat(decision.run()).hasValueSatisfying(run -> assertThat(run.to()).isEqualTo("b"));

@@ -25,6 +25,8 @@ class ActionPlannerTest {
           + " --key=/etc/kubernetes/pki/etcd/healthcheck-client.key ";
   private static final Space FRAGMENTED = new Space(1024L << 20, 100L << 20, 2L << 30);
 
+  private SimulatedRounds cluster = SimulatedRounds.ofThree();
+
   @Test
   void healthyClusterNeedsNoAction() {
     assertThat(SimulatedRounds.ofThree().minutes(20).plan()).isEmpty();
@@ -60,7 +62,7 @@ class ActionPlannerTest {
       })
   void eachGateBlocksRemovalAlone(Gate gate) {
     // Given
-    SimulatedRounds cluster = gate == Gate.GraceOver ? orphan().minutes(14) : orphan().minutes(20);
+    cluster = gate == Gate.GraceOver ? orphan().minutes(14) : orphan().minutes(20);
     switch (gate) {
       case NotPaused -> cluster.paused = true;
       case ObservationFresh -> cluster.age = Duration.ofSeconds(11);
@@ -89,7 +91,7 @@ class ActionPlannerTest {
   @CsvSource({"62, false", "63, true"})
   void roundStaysFreshLongerWithLongInterval(int age, boolean closed) {
     // Given
-    SimulatedRounds cluster = orphan().minutes(20);
+    cluster = orphan().minutes(20);
     cluster.fresh = Duration.ofSeconds(62);
     cluster.age = Duration.ofSeconds(age);
 
@@ -100,7 +102,7 @@ class ActionPlannerTest {
   @Test
   void oneDifferingMemberListBlocksRemoval() {
     // Given
-    SimulatedRounds cluster = orphan();
+    cluster = orphan();
     cluster.parts.add(new SimulatedRounds.Part(Fate.UP));
     cluster.parts.add(new SimulatedRounds.Part(Fate.UP));
     cluster.minutes(30);
@@ -116,7 +118,6 @@ class ActionPlannerTest {
   @Test
   void memberWhoseNodeExistsIsNeverAnOrphan() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.part(3).fate = Fate.DOWN;
 
     // When, Then
@@ -126,7 +127,7 @@ class ActionPlannerTest {
   @Test
   void externalMemberIsNeverAnOrphan() {
     // Given
-    SimulatedRounds cluster = orphan();
+    cluster = orphan();
     cluster.external = true;
 
     // When, Then
@@ -137,7 +138,7 @@ class ActionPlannerTest {
   @CsvSource({"UNSTARTED_LEARNER, 1000000, true", "LEARNER, 100, true", "LEARNER, 990000, false"})
   void learnerWithoutProgressIsNamed(Fate fate, long index, boolean named) {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.of(Fate.UP, Fate.UP, Fate.UP, fate);
+    cluster = SimulatedRounds.of(Fate.UP, Fate.UP, Fate.UP, fate);
     cluster.part(4).index = index;
 
     // When
@@ -150,7 +151,7 @@ class ActionPlannerTest {
   @Test
   void learnerWithProgressIsKept() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
+    cluster = SimulatedRounds.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
     cluster.part(4).index = 100;
     for (int i = 0; i < 20; i++) {
       cluster.part(4).index += 1000;
@@ -163,7 +164,7 @@ class ActionPlannerTest {
   @Test
   void leadershipMovesAwayFromCordonedNode() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree().minutes(20);
+    cluster = SimulatedRounds.ofThree().minutes(20);
     cluster.cordoned.addAll(List.of("cp-1", "cp-2"));
 
     // When
@@ -193,7 +194,6 @@ class ActionPlannerTest {
   @Test
   void timeoutOfDefragmentationFitsSizeOfFile() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.part(2).space = FRAGMENTED;
 
     // When
@@ -208,7 +208,6 @@ class ActionPlannerTest {
   @Test
   void noDefragmentationWithoutFaultTolerance() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.part(2).space = FRAGMENTED;
     cluster.part(3).fate = Fate.DOWN;
 
@@ -219,7 +218,6 @@ class ActionPlannerTest {
   @Test
   void leaderIsDefragmentedLastAndAfterMove() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.part(1).space = FRAGMENTED;
 
     // When
@@ -245,7 +243,6 @@ class ActionPlannerTest {
   void alarmIsDisarmedOnlyWithFreeSpaceAndIntactData(
       long size, long quota, String errors, String gate) {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.errors = List.of(errors);
     cluster.part(3).space = new Space(size << 20, size << 20, quota << 20);
 
@@ -262,7 +259,7 @@ class ActionPlannerTest {
   @Test
   void onlyOneActionHasCommand() {
     // Given
-    SimulatedRounds cluster = orphan().minutes(20);
+    cluster = orphan().minutes(20);
     cluster.cordoned.add("cp-1");
 
     // When
@@ -278,7 +275,6 @@ class ActionPlannerTest {
   @Test
   void commandForExternalMemberUsesItsUrlAndFilesOfSecret() {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.external = true;
     cluster.part(2).space = FRAGMENTED;
 
@@ -297,7 +293,6 @@ class ActionPlannerTest {
   })
   void commandFitsLayout(Layout layout, String start, String key) {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.layout = layout;
     cluster.part(2).space = FRAGMENTED;
 
@@ -313,7 +308,6 @@ class ActionPlannerTest {
   @CsvSource({"OTHER, true", "KUBEADM, false"})
   void noCommandWhereNoneIsKnownToWork(Layout layout, boolean selected) {
     // Given
-    SimulatedRounds cluster = SimulatedRounds.ofThree();
     cluster.layout = layout;
     cluster.part(2).space = FRAGMENTED;
     cluster.part(2).hasNode = selected;

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.api.v1alpha1.PlannedAction;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -159,20 +160,7 @@ public final class SimulatedRounds {
         others.add(new NodeFact("worker-" + i, host(i), true));
       }
     }
-    return new EtcdTargets(
-        "main",
-        2379,
-        nodes,
-        apiReachable,
-        1,
-        endpoints,
-        Map.of(),
-        0,
-        false,
-        false,
-        others,
-        layout,
-        0);
+    return EtcdSamples.targets(nodes, others, apiReachable, endpoints, layout, 0);
   }
 
   private void round() {
@@ -182,19 +170,10 @@ public final class SimulatedRounds {
       answers.add(answer(i));
     }
     EtcdTargets targets = targets();
-    view =
-        TopologyFold.next(
-            view,
-            new Round(
-                now,
-                targets.nodes(),
-                apiReachable,
-                answers,
-                Map.of(),
-                "",
-                pages(),
-                targets.otherNodes()),
-            SimulatedEtcd.RULES);
+    Round round =
+        EtcdSamples.round(
+            now, targets.nodes(), targets.otherNodes(), apiReachable, answers, pages());
+    view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
     seen = new EtcdObservation("main", now, 0, view, answers, true, false);
     memory = ActionMemory.next(memory, situation());
   }
@@ -271,13 +250,8 @@ public final class SimulatedRounds {
     List<Member> members = new ArrayList<>();
     for (int i = 1; i <= parts.size() + (other ? 1 : 0); i++) {
       boolean started = i > parts.size() || part(i).started();
-      members.add(
-          new Member(
-              i,
-              started ? "cp-" + i : "",
-              i <= parts.size() && part(i).learner(),
-              List.of("https://" + host(i) + ":2380"),
-              started ? List.of("https://" + host(i) + ":2379") : List.of()));
+      boolean learner = i <= parts.size() && part(i).learner();
+      members.add(EtcdSamples.member(i, "cp-" + i, host(i), learner, started));
     }
     return members;
   }

@@ -33,10 +33,12 @@ class GrpcEtcdClientTest {
 
   @TempDir Path folder;
   @AutoClose private FakeEtcd etcd;
+  @AutoClose private GrpcEtcdClient client;
 
   @BeforeEach
   void start() throws Exception {
     etcd = FakeEtcd.of(Mode.UP);
+    client = TestTls.client(folder, "ca", "client", "client");
   }
 
   @ParameterizedTest(name = "certificate {0} with key file {1}")
@@ -48,14 +50,14 @@ class GrpcEtcdClientTest {
   })
   void everyKeyFormatWorks(String certificate, String key) throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", certificate, key)) {
+    try (var other = TestTls.client(folder, "ca", certificate, key)) {
       // When
-      MemberStatus status = client.status(etcd.url(1), LONG);
+      MemberStatus status = other.status(etcd.url(1), LONG);
 
       // Then
       assertThat(status.memberId()).isEqualTo(1);
-      assertThat(client.linearizableRead(etcd.url(1), LONG)).isEqualTo(ReadProof.ANSWERED);
-      assertThat(client.localMembers(etcd.url(1), LONG).members())
+      assertThat(other.linearizableRead(etcd.url(1), LONG)).isEqualTo(ReadProof.ANSWERED);
+      assertThat(other.localMembers(etcd.url(1), LONG).members())
           .extracting(Member::name)
           .containsExactly("cp-1");
     }
@@ -65,42 +67,38 @@ class GrpcEtcdClientTest {
   void readDeniedForPermissionProvesQuorum() throws Exception {
     // Given
     etcd.mode(1, Mode.READ_DENIED);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      // When
-      ReadProof proof = client.linearizableRead(etcd.url(1), LONG);
+    // When
+    ReadProof proof = client.linearizableRead(etcd.url(1), LONG);
 
-      // Then
-      assertThat(proof).isEqualTo(ReadProof.DENIED);
-    }
+    // Then
+    assertThat(proof).isEqualTo(ReadProof.DENIED);
   }
 
   @Test
   void otherTermOrMemberIsNoticedByRead() throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      MemberStatus now = client.status(etcd.url(1), LONG);
-      var space = MemberStatus.Space.UNKNOWN;
-      var otherTerm = new MemberStatus(0xC1, 1, "3.6.4", 1, 6, 100, false, List.of(), 100, space);
-      var otherMember = new MemberStatus(0xC1, 2, "3.6.4", 1, 7, 100, false, List.of(), 100, space);
+    MemberStatus now = client.status(etcd.url(1), LONG);
+    var space = MemberStatus.Space.UNKNOWN;
+    var otherTerm = new MemberStatus(0xC1, 1, "3.6.4", 1, 6, 100, false, List.of(), 100, space);
+    var otherMember = new MemberStatus(0xC1, 2, "3.6.4", 1, 7, 100, false, List.of(), 100, space);
 
-      // Then
-      assertThat(client.worksAsBefore(etcd.url(1), now, LONG)).isTrue();
-      assertThat(client.worksAsBefore(etcd.url(1), otherTerm, LONG)).isFalse();
-      assertThat(client.worksAsBefore(etcd.url(1), otherMember, LONG)).isFalse();
-    }
+    // Then
+    assertThat(client.worksAsBefore(etcd.url(1), now, LONG)).isTrue();
+    assertThat(client.worksAsBefore(etcd.url(1), otherTerm, LONG)).isFalse();
+    assertThat(client.worksAsBefore(etcd.url(1), otherMember, LONG)).isFalse();
   }
 
   @Test
   void clientCertificateOfOtherCaIsRejected() throws Exception {
-    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
-      assertFails(() -> client.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
+    try (var other = TestTls.client(folder, "ca", "stranger", "stranger")) {
+      assertFails(() -> other.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
     }
   }
 
   @Test
   void serverOfOtherCaIsNotTrusted() throws Exception {
-    try (var client = TestTls.client(folder, "other-ca", "client", "client")) {
-      assertFails(() -> client.status(etcd.url(1), LONG), Failure.SERVER_UNTRUSTED);
+    try (var other = TestTls.client(folder, "other-ca", "client", "client")) {
+      assertFails(() -> other.status(etcd.url(1), LONG), Failure.SERVER_UNTRUSTED);
     }
   }
 
@@ -108,32 +106,25 @@ class GrpcEtcdClientTest {
   void serverCertificateForOtherAddressIsNotTrusted() throws Exception {
     // Given: the certificate covers 127.0.0.1 to 127.0.0.9
     etcd.start(10);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      assertFails(() -> client.status(etcd.url(10), LONG), Failure.SERVER_UNTRUSTED);
-    }
+    assertFails(() -> client.status(etcd.url(10), LONG), Failure.SERVER_UNTRUSTED);
   }
 
   @Test
   void closedPortIsReportedAsRefused() throws Exception {
     etcd.kill(1);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
-    }
+    assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
   }
 
   @Test
   void callToSilentMemberEndsAtDeadline() throws Exception {
     etcd.mode(1, Mode.HANGING);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      assertFails(() -> client.status(etcd.url(1), SHORT), Failure.TIMEOUT);
-    }
+    assertFails(() -> client.status(etcd.url(1), SHORT), Failure.TIMEOUT);
   }
 
   @Test
   void callToFrozenProcessEndsAtDeadlineAndClosesConnection() throws Exception {
     // Given: the kernel accepts the connection, but there is no TLS handshake
-    try (var frozen = new ServerSocket(0);
-        var client = TestTls.client(folder, "ca", "client", "client")) {
+    try (var frozen = new ServerSocket(0)) {
       URI url = URI.create("https://127.0.0.1:" + frozen.getLocalPort());
 
       // When
@@ -152,48 +143,44 @@ class GrpcEtcdClientTest {
   @Test
   void restartedMemberIsReachedAtOnce() throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      etcd.kill(1);
-      for (int i = 0; i < 5; i++) {
-        assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
-      }
-      etcd.start(1);
-
-      // When
-      MemberStatus status = client.status(etcd.url(1), LONG);
-
-      // Then
-      assertThat(status.memberId()).isEqualTo(1);
+    etcd.kill(1);
+    for (int i = 0; i < 5; i++) {
+      assertFails(() -> client.status(etcd.url(1), LONG), Failure.REFUSED);
     }
+    etcd.start(1);
+
+    // When
+    MemberStatus status = client.status(etcd.url(1), LONG);
+
+    // Then
+    assertThat(status.memberId()).isEqualTo(1);
   }
 
   @Test
   void nextCallUsesChangedFiles() throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
-      assertFails(() -> client.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
+    try (var other = TestTls.client(folder, "ca", "stranger", "stranger")) {
+      assertFails(() -> other.status(etcd.url(1), LONG), Failure.CREDENTIALS_REJECTED);
       TestTls.place(folder, "ca", "client-ec", "client-ec");
 
       // When
-      client.refreshCredentials();
+      other.refreshCredentials();
 
       // Then
-      assertThat(client.status(etcd.url(1), LONG).memberId()).isEqualTo(1);
+      assertThat(other.status(etcd.url(1), LONG).memberId()).isEqualTo(1);
     }
   }
 
   @Test
   void oldCredentialsStayInUseDuringRotation() throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      TestTls.place(folder, "ca", "client-ec", "client");
+    TestTls.place(folder, "ca", "client-ec", "client");
 
-      // When
-      client.refreshCredentials();
+    // When
+    client.refreshCredentials();
 
-      // Then
-      assertThat(client.status(etcd.url(1), LONG).memberId()).isEqualTo(1);
-    }
+    // Then
+    assertThat(client.status(etcd.url(1), LONG).memberId()).isEqualTo(1);
   }
 
   @Test
@@ -203,18 +190,18 @@ class GrpcEtcdClientTest {
     var lines = new ListAppender<ILoggingEvent>();
     lines.start();
     log.addAppender(lines);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
+    try (var other = TestTls.client(folder, "ca", "client", "client")) {
       // When
       TestTls.place(folder, "ca", "client-ec", "client");
-      client.refreshCredentials();
-      client.refreshCredentials();
+      other.refreshCredentials();
+      other.refreshCredentials();
       Files.delete(folder.resolve("client.key"));
-      client.refreshCredentials();
-      client.refreshCredentials();
+      other.refreshCredentials();
+      other.refreshCredentials();
       TestTls.place(folder, "ca", "client", "client");
-      client.refreshCredentials();
+      other.refreshCredentials();
       Files.delete(folder.resolve("client.key"));
-      client.refreshCredentials();
+      other.refreshCredentials();
     } finally {
       log.detachAppender(lines);
     }
@@ -235,19 +222,19 @@ class GrpcEtcdClientTest {
     Files.delete(folder.resolve("client.key"));
 
     // When, Then
-    try (var client = new GrpcEtcdClient(files)) {
-      assertThatThrownBy(client::refreshCredentials)
+    try (var other = new GrpcEtcdClient(files)) {
+      assertThatThrownBy(other::refreshCredentials)
           .isInstanceOf(EtcdCallException.class)
           .hasMessageContaining("client.key");
-      assertFails(() -> client.status(etcd.url(1), LONG), Failure.CREDENTIALS_MISSING);
+      assertFails(() -> other.status(etcd.url(1), LONG), Failure.CREDENTIALS_MISSING);
     }
   }
 
   @Test
   void keyOfOtherCertificateIsRejected() throws Exception {
     TlsFiles files = TestTls.place(folder, "ca", "client", "stranger");
-    try (var client = new GrpcEtcdClient(files)) {
-      assertThatThrownBy(client::refreshCredentials).hasMessageContaining("does not belong");
+    try (var other = new GrpcEtcdClient(files)) {
+      assertThatThrownBy(other::refreshCredentials).hasMessageContaining("does not belong");
     }
   }
 

@@ -22,18 +22,20 @@ class MetricsClientTest {
 
   @TempDir Path folder;
   @AutoClose private FakeMetrics etcd;
+  @AutoClose private GrpcEtcdClient client;
 
   @BeforeEach
   void start() throws Exception {
     etcd = new FakeMetrics();
+    client = TestTls.client(folder, "ca", "client", "client");
   }
 
   @ParameterizedTest(name = "certificate {0} with key file {1}")
   @CsvSource({"client, client-pkcs1", "client-ec, client-ec"})
   void metricsAreReadWithMutualTls(String certificate, String key) throws Exception {
-    try (var client = TestTls.client(folder, "ca", certificate, key)) {
+    try (var other = TestTls.client(folder, "ca", certificate, key)) {
       // When
-      MemberMetrics metrics = client.metrics(etcd.url(), LONG);
+      MemberMetrics metrics = other.metrics(etcd.url(), LONG);
 
       // Then
       assertThat(metrics.memberId()).isEqualTo(1);
@@ -43,14 +45,12 @@ class MetricsClientTest {
 
   @Test
   void compressedPageGivesTheSameResult() throws Exception {
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      // Given
-      MemberMetrics plain = client.metrics(etcd.url(), LONG);
-      etcd.mode = Mode.COMPRESSING;
+    // Given
+    MemberMetrics plain = client.metrics(etcd.url(), LONG);
+    etcd.mode = Mode.COMPRESSING;
 
-      // When, Then
-      assertThat(client.metrics(etcd.url(), LONG)).isEqualTo(plain);
-    }
+    // When, Then
+    assertThat(client.metrics(etcd.url(), LONG)).isEqualTo(plain);
   }
 
   @Test
@@ -58,22 +58,18 @@ class MetricsClientTest {
     // Given
     etcd.mode = Mode.COMPRESSING;
     etcd.page = "\n".repeat(5 << 20);
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      // When, Then
-      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
-          .hasMessageContaining("more than 4 MiB");
-    }
+    // When, Then
+    assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+        .hasMessageContaining("more than 4 MiB");
   }
 
   @Test
   void servedCertificateIsRecorded() throws Exception {
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      // When
-      client.metrics(etcd.url(), LONG);
+    // When
+    client.metrics(etcd.url(), LONG);
 
-      // Then
-      assertThat(client.servedUntil(etcd.url())).isPresent();
-    }
+    // Then
+    assertThat(client.servedUntil(etcd.url())).isPresent();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -84,35 +80,30 @@ class MetricsClientTest {
   void pageOfOtherServerIsRejected(Mode mode, Failure failure, String message) throws Exception {
     // Given
     etcd.mode = mode;
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      // When, Then
-      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
-          .isInstanceOfSatisfying(
-              EtcdCallException.class, e -> assertThat(e.failure()).isEqualTo(failure))
-          .hasMessageContaining(message);
-    }
+    // When, Then
+    assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+        .isInstanceOfSatisfying(
+            EtcdCallException.class, e -> assertThat(e.failure()).isEqualTo(failure))
+        .hasMessageContaining(message);
   }
 
   @ParameterizedTest
   @CsvSource({"SILENT", "TRICKLING"})
   void endlessPageEndsAtDeadline(Mode mode) throws Exception {
     // Given: an open connection
-    try (var client = TestTls.client(folder, "ca", "client", "client")) {
-      client.metrics(etcd.url(), LONG);
-      etcd.mode = mode;
+    client.metrics(etcd.url(), LONG);
+    etcd.mode = mode;
 
-      // When, Then
-      assertThatThrownBy(() -> client.metrics(etcd.url(), SHORT))
-          .isInstanceOfSatisfying(
-              EtcdCallException.class, e -> assertThat(e.failure()).isEqualTo(Failure.TIMEOUT));
-    }
+    // When, Then
+    assertThatThrownBy(() -> client.metrics(etcd.url(), SHORT))
+        .isInstanceOfSatisfying(
+            EtcdCallException.class, e -> assertThat(e.failure()).isEqualTo(Failure.TIMEOUT));
   }
 
   @Test
   void portWithOnlyGrpcHasNoMetrics() throws Exception {
     // Given: a port like that of k3s and RKE2
-    try (var grpc = FakeEtcd.of(FakeEtcd.Mode.UP);
-        var client = TestTls.client(folder, "ca", "client", "client")) {
+    try (var grpc = FakeEtcd.of(FakeEtcd.Mode.UP)) {
       assertThat(client.status(grpc.url(1), LONG).memberId()).isEqualTo(1);
 
       // When, Then
@@ -124,8 +115,8 @@ class MetricsClientTest {
 
   @Test
   void serverOfOtherCaIsNotTrusted() throws Exception {
-    try (var client = TestTls.client(folder, "other-ca", "client", "client")) {
-      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+    try (var other = TestTls.client(folder, "other-ca", "client", "client")) {
+      assertThatThrownBy(() -> other.metrics(etcd.url(), LONG))
           .isInstanceOf(EtcdCallException.class);
       assertThat(etcd.requests).hasValue(0);
     }
@@ -134,23 +125,23 @@ class MetricsClientTest {
   @Test
   void nextCallUsesChangedFiles() throws Exception {
     // Given
-    try (var client = TestTls.client(folder, "ca", "stranger", "stranger")) {
-      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+    try (var other = TestTls.client(folder, "ca", "stranger", "stranger")) {
+      assertThatThrownBy(() -> other.metrics(etcd.url(), LONG))
           .isInstanceOf(EtcdCallException.class);
       TestTls.place(folder, "ca", "client-ec", "client-ec");
 
       // When
-      client.refreshCredentials();
+      other.refreshCredentials();
 
       // Then
-      assertThat(client.metrics(etcd.url(), LONG).memberId()).isEqualTo(1);
+      assertThat(other.metrics(etcd.url(), LONG).memberId()).isEqualTo(1);
     }
   }
 
   @Test
   void noRequestWithoutCredentials() throws Exception {
-    try (var client = new GrpcEtcdClient(TlsFiles.ofHost(folder.resolve("nowhere")))) {
-      assertThatThrownBy(() -> client.metrics(etcd.url(), LONG))
+    try (var other = new GrpcEtcdClient(TlsFiles.ofHost(folder.resolve("nowhere")))) {
+      assertThatThrownBy(() -> other.metrics(etcd.url(), LONG))
           .isInstanceOfSatisfying(
               EtcdCallException.class,
               e -> assertThat(e.failure()).isEqualTo(Failure.CREDENTIALS_MISSING));

@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
@@ -11,7 +12,6 @@ import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,20 +75,7 @@ class ElectionTimeTest {
 
   private static Rules rules(Layout layout, boolean external, int election, int interval) {
     List<URI> endpoints = external ? List.of(URI.create("https://192.0.2.1:2379")) : List.of();
-    return new EtcdTargets(
-            "main",
-            2379,
-            List.of(),
-            true,
-            1,
-            endpoints,
-            Map.of(),
-            0,
-            false,
-            false,
-            List.of(),
-            Layout.OTHER,
-            election)
+    return EtcdSamples.targets(List.of(), List.of(), true, endpoints, Layout.OTHER, election)
         .seenWith(true, layout)
         .rules(ProbeTimes.every(Duration.ofSeconds(interval)).hold());
   }

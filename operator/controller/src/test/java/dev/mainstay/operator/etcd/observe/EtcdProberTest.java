@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,58 +44,55 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(300)
 class EtcdProberTest {
   /** Timeout for members that answer. The first TLS handshakes take seconds on a busy machine. */
-  static final ProbeTimes PATIENT = times(Duration.ofSeconds(30));
+  private static final ProbeTimes PATIENT = times(Duration.ofSeconds(30));
 
   /** Timeout for members that never answer, over connections that are already open. */
   private static final ProbeTimes BRIEF = times(Duration.ofSeconds(5));
 
   @TempDir Path folder;
   private TlsFiles files;
+  @AutoClose private FakeEtcd etcd;
 
   @BeforeEach
-  void place() throws Exception {
+  void start() throws Exception {
     files = TestTls.place(folder, "ca", "client", "client-pkcs1");
+    etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP);
   }
 
   @Test
   void threeMembersTolerateOneFailure() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      // When
-      TopologyView view = rounds(etcd, 2);
+    // When
+    TopologyView view = rounds(2);
 
-      // Then
-      assertThat(view.state()).isEqualTo(State.Healthy);
-      assertThat(view.faultToleranceNow()).hasValue(1);
-      assertThat(view.findings())
-          .extracting(Finding::title, Finding::role, Finding::health)
-          .containsExactly(
-              tuple("cp-1", Role.Leader, Health.Participating),
-              tuple("cp-2", Role.Follower, Health.Participating),
-              tuple("cp-3", Role.Follower, Health.Participating));
-    }
+    // Then
+    assertThat(view.state()).isEqualTo(State.Healthy);
+    assertThat(view.faultToleranceNow()).hasValue(1);
+    assertThat(view.findings())
+        .extracting(Finding::title, Finding::role, Finding::health)
+        .containsExactly(
+            tuple("cp-1", Role.Leader, Health.Participating),
+            tuple("cp-2", Role.Follower, Health.Participating),
+            tuple("cp-3", Role.Follower, Health.Participating));
   }
 
   @Test
   void roundSendsThreeRequestsPerMember() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      // When
-      rounds(etcd, 2);
+    // When
+    rounds(2);
 
-      // Then
-      assertThat(etcd.calls).hasValue(2 * 3 * 3);
-      assertThat(etcd.byKind)
-          .containsOnlyKeys("status", "linearizable read", "local member list")
-          .allSatisfy((kind, count) -> assertThat(count).isEqualTo(2 * 3));
-    }
+    // Then
+    assertThat(etcd.calls).hasValue(2 * 3 * 3);
+    assertThat(etcd.byKind)
+        .containsOnlyKeys("status", "linearizable read", "local member list")
+        .allSatisfy((kind, count) -> assertThat(count).isEqualTo(2 * 3));
   }
 
   @Test
   void healthyMembersAreReadOnlyUntilDetailsAreOld() throws Exception {
     // Given
     var time = new AtomicLong(1);
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP);
-        var client = new GrpcEtcdClient(files);
-        var prober = prober(etcd, client, nodes(etcd), PATIENT, time::get)) {
+    try (var client = new GrpcEtcdClient(files);
+        var prober = prober(client, targets(nodes()), PATIENT, time::get)) {
       prober.round();
       prober.round();
       etcd.byKind.clear();
@@ -117,9 +115,8 @@ class EtcdProberTest {
   @EnumSource(names = {"HANGING", "ISOLATED", "READ_HANGING"})
   void deadMemberIsNoticedByFirstReadAfterRest(Mode mode) throws Exception {
     // Given
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP);
-        var client = new GrpcEtcdClient(files);
-        var prober = prober(etcd, client, nodes(etcd), BRIEF)) {
+    try (var client = new GrpcEtcdClient(files);
+        var prober = prober(client, BRIEF)) {
       while (prober.latest().filter(EtcdObservation::atRest).isEmpty()) {
         prober.round();
       }
@@ -136,163 +133,149 @@ class EtcdProberTest {
 
   @Test
   void alarmIsReadWithoutExtraRequest() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      etcd.alarms = List.of("memberID:3 alarm:NOSPACE ");
+    etcd.alarms = List.of("memberID:3 alarm:NOSPACE ");
 
-      // When
-      TopologyView view = rounds(etcd, 2);
+    // When
+    TopologyView view = rounds(2);
 
-      // Then
-      assertThat(etcd.calls).hasValue(2 * 3 * 3);
-      assertThat(view.troubles().alarms()).containsExactly(new Alarm(Alarm.Kind.NOSPACE, 3));
-      assertThat(view.findings()).allMatch(Finding::good);
-    }
+    // Then
+    assertThat(etcd.calls).hasValue(2 * 3 * 3);
+    assertThat(view.troubles().alarms()).containsExactly(new Alarm(Alarm.Kind.NOSPACE, 3));
+    assertThat(view.findings()).allMatch(Finding::good);
   }
 
   @Test
   void answersAreMatchedByMemberId() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP, Mode.UP, Mode.UP)) {
-      etcd.kill(3);
-      for (int seed = 0; seed < 10; seed++) {
-        List<NodeFact> nodes = new ArrayList<>(nodes(etcd));
-        Collections.shuffle(nodes, new Random(seed));
-
-        // When
-        TopologyView view = rounds(etcd, 2, nodes);
-
-        // Then
-        assertThat(view.findings())
-            .as("seed %d", seed)
-            .extracting(Finding::title)
-            .containsExactly("cp-1", "cp-2", "cp-3", "cp-4", "cp-5");
-        assertThat(health(view, 3)).isEqualTo(Health.Unreachable);
-        assertThat(view.faultToleranceNow()).hasValue(1);
-      }
-    }
-  }
-
-  @Test
-  void refusedPortLowersToleranceAfterTwoRounds() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      etcd.kill(3);
+    replaceMembers(Mode.UP, Mode.UP, Mode.UP, Mode.UP, Mode.UP);
+    etcd.kill(3);
+    for (int seed = 0; seed < 10; seed++) {
+      List<NodeFact> nodes = new ArrayList<>(nodes());
+      Collections.shuffle(nodes, new Random(seed));
 
       // When
-      TopologyView view = rounds(etcd, 2);
+      TopologyView view = rounds(2, nodes);
 
       // Then
-      assertThat(view.faultToleranceNow()).hasValue(0);
+      assertThat(view.findings())
+          .as("seed %d", seed)
+          .extracting(Finding::title)
+          .containsExactly("cp-1", "cp-2", "cp-3", "cp-4", "cp-5");
       assertThat(health(view, 3)).isEqualTo(Health.Unreachable);
-    }
-  }
-
-  @Test
-  void hangingMemberDoesNotDelayOthers() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      long start = System.nanoTime();
-
-      // When
-      TopologyView view = roundsAfter(etcd, 2, Mode.HANGING);
-
-      // Then
-      assertThat(health(view, 2)).isEqualTo(Health.Unreachable);
-      assertThat(health(view, 3)).isEqualTo(Health.Participating);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(100));
-    }
-  }
-
-  @Test
-  void isolatedFollowerIsNotHealthy() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      // When
-      TopologyView view = roundsAfter(etcd, 3, Mode.ISOLATED);
-
-      // Then
-      assertThat(health(view, 3)).isEqualTo(Health.Isolated);
-      assertThat(view.faultToleranceNow()).hasValue(0);
-    }
-  }
-
-  @Test
-  void hangingReadProvesNothing() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      // When
-      TopologyView view = roundsAfter(etcd, 3, Mode.READ_HANGING);
-
-      // Then
-      assertThat(health(view, 3)).isEqualTo(Health.ReadFailed);
-      assertThat(view.faultToleranceNow()).hasValue(0);
-      assertThat(view.faultToleranceUpper()).hasValue(1);
-    }
-  }
-
-  @Test
-  void learnerAndUnstartedVoterAreDistinguished() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP, Mode.LEARNER, Mode.UNSTARTED)) {
-      // When
-      TopologyView view = rounds(etcd, 2);
-
-      // Then
-      assertThat(health(view, 4)).isEqualTo(Health.Replicating);
-      assertThat(health(view, 5)).isEqualTo(Health.Unstarted);
-      assertThat(view.quorum().orElseThrow().voters()).isEqualTo(4);
-      assertThat(view.faultToleranceNow()).hasValue(0);
-    }
-  }
-
-  @Test
-  void deniedReadProvesQuorum() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.READ_DENIED, Mode.READ_DENIED, Mode.READ_DENIED)) {
-      // When
-      TopologyView view = rounds(etcd, 2);
-
-      // Then
       assertThat(view.faultToleranceNow()).hasValue(1);
     }
   }
 
   @Test
-  void twoClusterIdsAreSplitBrainAtOnce() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.OTHER_CLUSTER)) {
-      // When
-      TopologyView view = rounds(etcd, 1);
+  void refusedPortLowersToleranceAfterTwoRounds() throws Exception {
+    etcd.kill(3);
 
-      // Then
-      assertThat(view.state()).isEqualTo(State.SplitBrain);
-    }
+    // When
+    TopologyView view = rounds(2);
+
+    // Then
+    assertThat(view.faultToleranceNow()).hasValue(0);
+    assertThat(health(view, 3)).isEqualTo(Health.Unreachable);
+  }
+
+  @Test
+  void hangingMemberDoesNotDelayOthers() throws Exception {
+    long start = System.nanoTime();
+
+    // When
+    TopologyView view = roundsAfter(2, Mode.HANGING);
+
+    // Then
+    assertThat(health(view, 2)).isEqualTo(Health.Unreachable);
+    assertThat(health(view, 3)).isEqualTo(Health.Participating);
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(100));
+  }
+
+  @Test
+  void isolatedFollowerIsNotHealthy() throws Exception {
+    // When
+    TopologyView view = roundsAfter(3, Mode.ISOLATED);
+
+    // Then
+    assertThat(health(view, 3)).isEqualTo(Health.Isolated);
+    assertThat(view.faultToleranceNow()).hasValue(0);
+  }
+
+  @Test
+  void hangingReadProvesNothing() throws Exception {
+    // When
+    TopologyView view = roundsAfter(3, Mode.READ_HANGING);
+
+    // Then
+    assertThat(health(view, 3)).isEqualTo(Health.ReadFailed);
+    assertThat(view.faultToleranceNow()).hasValue(0);
+    assertThat(view.faultToleranceUpper()).hasValue(1);
+  }
+
+  @Test
+  void learnerAndUnstartedVoterAreDistinguished() throws Exception {
+    replaceMembers(Mode.UP, Mode.UP, Mode.UP, Mode.LEARNER, Mode.UNSTARTED);
+
+    // When
+    TopologyView view = rounds(2);
+
+    // Then
+    assertThat(health(view, 4)).isEqualTo(Health.Replicating);
+    assertThat(health(view, 5)).isEqualTo(Health.Unstarted);
+    assertThat(view.quorum().orElseThrow().voters()).isEqualTo(4);
+    assertThat(view.faultToleranceNow()).hasValue(0);
+  }
+
+  @Test
+  void deniedReadProvesQuorum() throws Exception {
+    replaceMembers(Mode.READ_DENIED, Mode.READ_DENIED, Mode.READ_DENIED);
+
+    // When
+    TopologyView view = rounds(2);
+
+    // Then
+    assertThat(view.faultToleranceNow()).hasValue(1);
+  }
+
+  @Test
+  void twoClusterIdsAreSplitBrainAtOnce() throws Exception {
+    replaceMembers(Mode.UP, Mode.UP, Mode.OTHER_CLUSTER);
+
+    // When
+    TopologyView view = rounds(1);
+
+    // Then
+    assertThat(view.state()).isEqualTo(State.SplitBrain);
   }
 
   @Test
   void rejectedCredentialsMakeStateUnknown() throws Exception {
     files = TestTls.place(folder, "ca", "stranger", "stranger");
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
-      // When
-      TopologyView view = rounds(etcd, 3);
+    // When
+    TopologyView view = rounds(3);
 
-      // Then
-      assertThat(view.state()).isEqualTo(State.Unknown);
-      assertThat(view.latest().obstacle()).isEqualTo(Obstacle.CREDENTIALS_REJECTED);
-    }
+    // Then
+    assertThat(view.state()).isEqualTo(State.Unknown);
+    assertThat(view.latest().obstacle()).isEqualTo(Obstacle.CREDENTIALS_REJECTED);
   }
 
   @Test
   void missingCredentialsMakeStateUnknown() throws Exception {
     files = TlsFiles.ofHost(folder.resolve("nowhere"));
-    try (var etcd = FakeEtcd.of(Mode.UP)) {
-      // When
-      TopologyView view = rounds(etcd, 3);
+    replaceMembers(Mode.UP);
 
-      // Then
-      assertThat(view.state()).isEqualTo(State.Unknown);
-      assertThat(view.latest().obstacle()).isEqualTo(Obstacle.CREDENTIALS_MISSING);
-      assertThat(etcd.calls).hasValue(0);
-    }
+    // When
+    TopologyView view = rounds(3);
+
+    // Then
+    assertThat(view.state()).isEqualTo(State.Unknown);
+    assertThat(view.latest().obstacle()).isEqualTo(Obstacle.CREDENTIALS_MISSING);
+    assertThat(etcd.calls).hasValue(0);
   }
 
   @Test
   void runsRoundsUntilClosed() throws Exception {
-    try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP);
-        var client = new GrpcEtcdClient(files);
-        var prober = prober(etcd, client, nodes(etcd), PATIENT)) {
+    try (var client = new GrpcEtcdClient(files);
+        var prober = prober(client, PATIENT)) {
       var observations = new LinkedBlockingQueue<EtcdObservation>();
       prober.listen(observations::add);
 
@@ -309,14 +292,23 @@ class EtcdProberTest {
     }
   }
 
-  private TopologyView rounds(FakeEtcd etcd, int count) throws InterruptedException {
-    return rounds(etcd, count, nodes(etcd));
+  private void replaceMembers(Mode... modes) throws Exception {
+    etcd.close();
+    etcd = FakeEtcd.of(modes);
   }
 
-  private TopologyView rounds(FakeEtcd etcd, int count, List<NodeFact> nodes)
+  private TopologyView rounds(int count) throws InterruptedException {
+    return rounds(count, nodes());
+  }
+
+  private TopologyView rounds(int count, List<NodeFact> nodes) throws InterruptedException {
+    return rounds(count, files, targets(nodes));
+  }
+
+  static TopologyView rounds(int count, TlsFiles files, EtcdTargets targets)
       throws InterruptedException {
     try (var client = new GrpcEtcdClient(files);
-        var prober = prober(etcd, client, nodes, PATIENT)) {
+        var prober = prober(client, targets, PATIENT, System::nanoTime)) {
       for (int i = 0; i < count; i++) {
         prober.round();
       }
@@ -325,12 +317,10 @@ class EtcdProberTest {
   }
 
   /** Opens the connections, then changes the behaviour of one member, and runs two more rounds. */
-  private TopologyView roundsAfter(FakeEtcd etcd, int member, Mode mode)
-      throws InterruptedException {
-    List<NodeFact> nodes = nodes(etcd);
+  private TopologyView roundsAfter(int member, Mode mode) throws InterruptedException {
     try (var client = new GrpcEtcdClient(files);
-        var connecting = prober(etcd, client, nodes, PATIENT);
-        var prober = prober(etcd, client, nodes, BRIEF)) {
+        var connecting = prober(client, PATIENT);
+        var prober = prober(client, BRIEF)) {
       connecting.round();
       etcd.mode(member, mode);
       prober.round();
@@ -348,24 +338,22 @@ class EtcdProberTest {
         Duration.ofSeconds(30));
   }
 
-  private static List<NodeFact> nodes(FakeEtcd etcd) {
+  private List<NodeFact> nodes() {
     return IntStream.rangeClosed(1, etcd.size())
         .mapToObj(i -> new NodeFact("cp-" + i, FakeEtcd.host(i), true))
         .toList();
   }
 
-  private static EtcdProber prober(
-      FakeEtcd etcd, GrpcEtcdClient client, List<NodeFact> nodes, ProbeTimes times) {
-    return prober(etcd, client, nodes, times, System::nanoTime);
+  private EtcdTargets targets(List<NodeFact> nodes) {
+    return EtcdSamples.targets(etcd.port(), nodes, List.of());
+  }
+
+  private EtcdProber prober(GrpcEtcdClient client, ProbeTimes times) {
+    return prober(client, targets(nodes()), times, System::nanoTime);
   }
 
   private static EtcdProber prober(
-      FakeEtcd etcd,
-      GrpcEtcdClient client,
-      List<NodeFact> nodes,
-      ProbeTimes times,
-      LongSupplier nanos) {
-    var targets = EtcdSamples.targets(etcd.port(), nodes, List.of());
+      GrpcEtcdClient client, EtcdTargets targets, ProbeTimes times, LongSupplier nanos) {
     return new EtcdProber(
         () -> targets, client, MetricsDetour.NONE, Clock.systemUTC(), nanos, times);
   }

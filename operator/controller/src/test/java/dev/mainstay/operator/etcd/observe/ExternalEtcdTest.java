@@ -1,13 +1,12 @@
 package dev.mainstay.operator.etcd.observe;
 
+import static dev.mainstay.operator.etcd.observe.EtcdProberTest.rounds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
-import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
-import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
@@ -16,7 +15,6 @@ import dev.mainstay.operator.etcd.quorum.Reasons;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +37,7 @@ class ExternalEtcdTest {
   void eachMemberIsAskedOnceAtItsEndpoint() throws Exception {
     try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.UP)) {
       // When
-      TopologyView view = rounds(3, external(etcd, 3));
+      TopologyView view = rounds(3, files, external(etcd, 3));
 
       // Then
       assertThat(view.state()).isEqualTo(State.Healthy);
@@ -53,7 +51,7 @@ class ExternalEtcdTest {
   void endpointWithoutMemberListIsNamed() throws Exception {
     try (var etcd = FakeEtcd.of(Mode.NO_MEMBERS)) {
       // When
-      TopologyView view = rounds(3, external(etcd, 1));
+      TopologyView view = rounds(3, files, external(etcd, 1));
 
       // Then
       assertThat(view.state()).isEqualTo(State.Unknown);
@@ -69,7 +67,7 @@ class ExternalEtcdTest {
   void endpointOfOtherClusterIsNamed() throws Exception {
     try (var etcd = FakeEtcd.of(Mode.UP, Mode.UP, Mode.OTHER_CLUSTER)) {
       // When
-      TopologyView view = rounds(2, external(etcd, 3));
+      TopologyView view = rounds(2, files, external(etcd, 3));
 
       // Then
       assertThat(view.state()).isEqualTo(State.SplitBrain);
@@ -87,7 +85,7 @@ class ExternalEtcdTest {
       }
 
       // When
-      TopologyView view = rounds(3, external(etcd, 3));
+      TopologyView view = rounds(3, files, external(etcd, 3));
 
       // Then
       assertThat(view.state()).isEqualTo(State.Unknown);
@@ -101,27 +99,10 @@ class ExternalEtcdTest {
       var targets = EtcdSamples.targets("main", 2379, List.of(), 1, urls(etcd, 3), 5);
 
       // When
-      TopologyView view = rounds(2, targets);
+      TopologyView view = rounds(2, files, targets);
 
       // Then
       assertThat(view.raw()).isEqualTo(State.Degraded);
-    }
-  }
-
-  private TopologyView rounds(int count, EtcdTargets targets) throws InterruptedException {
-    try (var client = new GrpcEtcdClient(files);
-        var prober =
-            new EtcdProber(
-                () -> targets,
-                client,
-                MetricsDetour.NONE,
-                Clock.systemUTC(),
-                System::nanoTime,
-                EtcdProberTest.PATIENT)) {
-      for (int i = 0; i < count; i++) {
-        prober.round();
-      }
-      return prober.latest().orElseThrow().view();
     }
   }
 

@@ -20,10 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConcernTest {
   private static final int HOUR = 3600;
 
+  private SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
+
   @Test
   void memberWithoutNodeIsOrphanAfterGraceTime() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(4, 1);
+    sim = SimulatedEtcd.withDown(4, 1);
     sim.nodesGone.add(3);
     sim.rounds(2);
 
@@ -40,7 +42,7 @@ class ConcernTest {
   @Test
   void noOrphansWhileNodesAreUnknown() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 1);
+    sim = SimulatedEtcd.withDown(3, 1);
     sim.nodesGone.addAll(Set.of(0, 1, 2));
     sim.rounds(2);
 
@@ -54,7 +56,6 @@ class ConcernTest {
   @Test
   void noNewOrphansWhileApiIsDown() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(2);
     sim.apiReachable = false;
     sim.set(2, Fate.DOWN);
@@ -70,7 +71,6 @@ class ConcernTest {
   @Test
   void participatingMemberIsNeverAnOrphan() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.nodesGone.add(2);
 
     // When
@@ -84,7 +84,6 @@ class ConcernTest {
   @Test
   void nodeWithoutMemberIsReportedAfterGraceTime() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.otherNodes.add(new NodeFact("cp-4", "192.0.2.44", true));
     sim.rounds(2);
 
@@ -101,7 +100,7 @@ class ConcernTest {
   @Test
   void learnerIsStuckAfterTimeout() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
+    sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
     sim.rounds(2);
 
     // When
@@ -117,7 +116,6 @@ class ConcernTest {
   @Test
   void mixedMinorVersionsAreDegradedAfterGraceTime() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.versions.put(1, "3.5.33");
     sim.rounds(2);
 
@@ -134,7 +132,6 @@ class ConcernTest {
   @Test
   void differentPatchVersionsAreAccepted() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.versions.put(1, "3.6.14");
 
     // When
@@ -148,7 +145,6 @@ class ConcernTest {
   @Test
   void almostFullDatabaseIsDegraded() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.spaces.put(1, new Space(80, 80, 100));
 
     // When
@@ -162,7 +158,6 @@ class ConcernTest {
   @Test
   void fourLeaderChangesInFifteenMinutesAreChurn() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(2);
 
     // When
@@ -184,7 +179,6 @@ class ConcernTest {
   @CsvSource({"1, true", "0, false"})
   void leaderChangeCountsAfterLongElection(int terms, boolean churn) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(2);
 
     // When
@@ -218,7 +212,6 @@ class ConcernTest {
   @Test
   void corruptedDataIsReportedAtOnceForItsMember() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.errors = List.of("memberID:2 alarm:CORRUPT ");
 
@@ -234,7 +227,6 @@ class ConcernTest {
   @Test
   void alarmStaysDuringRoundWithoutAnswers() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.errors = List.of("memberID:2 alarm:NOSPACE ");
     sim.rounds(10);
 
@@ -248,7 +240,7 @@ class ConcernTest {
   @Test
   void memberListOfMajorityIsUsed() {
     // Given: the new list comes from two of the three members in the old list
-    SimulatedEtcd sim = SimulatedEtcd.withDown(4, 0);
+    sim = SimulatedEtcd.withDown(4, 0);
     sim.oldView.addAll(Set.of(0, 1));
 
     // When
@@ -292,7 +284,7 @@ class ConcernTest {
           """)
   void missingZoneToleranceIsReportedIfRequired(String zones, State state) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(5, 0);
+    sim = SimulatedEtcd.withDown(5, 0);
     String[] names = zones.split(" ", -1);
     for (int i = 0; i < names.length; i++) {
       if (!names[i].equals("-")) {
@@ -315,7 +307,6 @@ class ConcernTest {
   @Test
   void slowMemberAndStuckMemberAreDistinguished() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(2);
 
     // When
@@ -335,7 +326,6 @@ class ConcernTest {
   @Test
   void duplicateMemberNameIsDegraded() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.names.put(2, "cp-2");
 
     // When
@@ -349,7 +339,6 @@ class ConcernTest {
   @Test
   void unprovenQuorumEndsEvenIfRoundsDisagree() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.nodesTellTheTruth = false;
     sim.set(0, Fate.ISOLATED).set(1, Fate.HIDDEN).set(2, Fate.HIDDEN);

@@ -15,6 +15,8 @@ class CredentialsAreNeverALossTest {
   private static final Answer NO_MEMBER =
       new Answer("192.0.2.99", null, null, null, Failure.REFUSED, "connection refused");
 
+  private SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
+
   /** The API server does not answer in any of these cases. */
   @ParameterizedTest(name = "{0} {1} {2}, a closed port elsewhere {3}: {4}")
   @CsvSource(
@@ -32,7 +34,6 @@ class CredentialsAreNeverALossTest {
   void membersThatRejectCredentialsDoNotCount(
       Fate one, Fate two, Fate three, boolean elsewhere, State state) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.apiReachable = false;
     sim.nodesTellTheTruth = false;
@@ -50,7 +51,6 @@ class CredentialsAreNeverALossTest {
   @Test
   void unreadyNodesProveNothingWithoutCredentials() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.credentialProblem = "file /run/mainstay/etcd/ca.crt does not exist";
     sim.notReady.addAll(List.of(0, 1, 2));
@@ -65,7 +65,7 @@ class CredentialsAreNeverALossTest {
   @Test
   void unstartedMemberIsUnknownWithoutCredentials() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.of(Fate.UP, Fate.UNSTARTED);
+    sim = SimulatedEtcd.of(Fate.UP, Fate.UNSTARTED);
     State before = sim.rounds(20).state();
     sim.set(1, Fate.REJECTING).set(0, Fate.REJECTING);
 
@@ -81,7 +81,6 @@ class CredentialsAreNeverALossTest {
   @CsvSource({"REJECTING, ca.crt", "HIDDEN, client port"})
   void reasonContainsRemedy(Fate fate, String remedy) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
 
     // When

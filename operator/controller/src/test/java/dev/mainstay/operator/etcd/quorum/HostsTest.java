@@ -2,10 +2,10 @@ package dev.mainstay.operator.etcd.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.Member;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,15 +44,8 @@ class HostsTest {
     var list = new MemberView(0xC1, 2, List.of(member));
     var answer = new Answer("10.0.0.2", null, null, list, null, "");
     var round =
-        new Round(
-            SimulatedEtcd.START,
-            SELECTED,
-            true,
-            List.of(answer),
-            Map.of(),
-            "",
-            Performance.NONE,
-            OTHERS);
+        EtcdSamples.round(
+            SimulatedEtcd.START, SELECTED, OTHERS, true, List.of(answer), Performance.NONE);
 
     // When
     Assessment seen = Assessor.assess(round, Assessment.NOTHING, id -> false);

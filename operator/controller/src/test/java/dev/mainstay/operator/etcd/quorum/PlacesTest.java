@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Zones and certificates, which stay known while a member does not answer. */
 class PlacesTest {
+  private final SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
+
   @ParameterizedTest(name = "valid for {0} hours: {1}")
   @CsvSource(
       useHeadersInDisplayName = true,
@@ -30,7 +32,6 @@ class PlacesTest {
           """)
   void certificatesOfQuorumExpiringSoonAreARisk(String hours, State state) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     String[] each = hours.split(" +", -1);
     for (int i = 0; i < each.length; i++) {
       if (!each[i].equals("?")) {
@@ -48,7 +49,6 @@ class PlacesTest {
   @Test
   void certificateStaysKnownWhileMemberIsSilent() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.servedUntil.put(2, SimulatedEtcd.START.plus(Duration.ofDays(3)));
     sim.rounds(2);
 
@@ -65,7 +65,6 @@ class PlacesTest {
   @Test
   void externalMemberHasZoneOfItsEndpoint() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.nodesGone.addAll(Set.of(0, 1, 2));
     sim.externalZones.putAll(Map.of(0, "a", 1, "a", 2, "b"));
     var rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false);
@@ -90,7 +89,6 @@ class PlacesTest {
   @CsvSource({"a, b, b", "a, a, ''", "'', '', ''"})
   void silentMemberKeepsZoneWhileEndpointExists(String first, String second, String zone) {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.nodesGone.addAll(Set.of(0, 1, 2));
     sim.externalZones.putAll(Map.of(0, "a", 1, "a", 2, "b"));
     sim.rounds(2);

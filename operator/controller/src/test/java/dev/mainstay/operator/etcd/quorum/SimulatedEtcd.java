@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -275,12 +276,8 @@ public final class SimulatedEtcd {
 
   private Member member(int i) {
     boolean started = fates.get(i) != Fate.UNSTARTED;
-    return new Member(
-        i + 1,
-        started ? names.getOrDefault(i, "cp-" + (i + 1)) : "",
-        fates.get(i) == Fate.LEARNER,
-        List.of("https://" + host(i) + ":2380"),
-        started ? List.of("https://" + host(i) + ":2379") : List.of());
+    String name = names.getOrDefault(i, "cp-" + (i + 1));
+    return EtcdSamples.member(i + 1, name, host(i), fates.get(i) == Fate.LEARNER, started);
   }
 
   private static String host(int i) {

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TopologyFoldTest {
+  private SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
+
   @ParameterizedTest(name = "{0} voters, {1} down: {2}, tolerance {3}")
   @CsvSource(
       useHeadersInDisplayName = true,
@@ -56,7 +58,6 @@ class TopologyFoldTest {
   @Test
   void toleranceChangesAfterTwoRoundsAndStateAfterHoldTime() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.set(2, Fate.DOWN);
 
@@ -77,7 +78,6 @@ class TopologyFoldTest {
   @Test
   void singleFailedRoundChangesNothing() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     TopologyView before = sim.rounds(3);
 
     // When
@@ -93,7 +93,7 @@ class TopologyFoldTest {
   @Test
   void recoveryNeedsTwoRounds() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 1);
+    sim = SimulatedEtcd.withDown(3, 1);
     sim.rounds(10);
     sim.set(2, Fate.UP);
 
@@ -108,7 +108,6 @@ class TopologyFoldTest {
   @Test
   void unreadyNodesProveLostQuorum() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
 
     // When
@@ -125,7 +124,6 @@ class TopologyFoldTest {
   @Test
   void lostQuorumIsInferredFromMemberWithoutLeaderAndDeadApi() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.apiReachable = false;
     sim.nodesTellTheTruth = false;
@@ -141,7 +139,6 @@ class TopologyFoldTest {
   @Test
   void isolatedReplicaDoesNotReportLostQuorum() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.apiReachable = false;
 
@@ -156,7 +153,6 @@ class TopologyFoldTest {
   @Test
   void missingCredentialsAreNoLostQuorum() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
     sim.credentialProblem = "file /run/mainstay/etcd/ca.crt does not exist";
     sim.apiReachable = false;
@@ -183,7 +179,6 @@ class TopologyFoldTest {
   @Test
   void isolatedFollowerCountsAsLost() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.rounds(3);
 
     // When
@@ -200,7 +195,7 @@ class TopologyFoldTest {
   @Test
   void learnerDoesNotCount() {
     // When
-    SimulatedEtcd sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
+    sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.LEARNER);
     TopologyView view = sim.rounds(10);
 
     // Then
@@ -212,7 +207,7 @@ class TopologyFoldTest {
   @Test
   void unstartedVoterCountsAsOut() {
     // When
-    SimulatedEtcd sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.UNSTARTED);
+    sim = SimulatedEtcd.of(Fate.UP, Fate.UP, Fate.UP, Fate.UNSTARTED);
     TopologyView view = sim.rounds(10);
 
     // Then
@@ -225,7 +220,6 @@ class TopologyFoldTest {
   @Test
   void exhaustedQuotaIsReadOnly() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     sim.errors = List.of("memberID:3 alarm:NOSPACE");
 
     // When
@@ -239,7 +233,7 @@ class TopologyFoldTest {
   @Test
   void singleMemberIsHealthyIfNoToleranceIsExpected() {
     // Given
-    SimulatedEtcd sim = SimulatedEtcd.withDown(1, 0);
+    sim = SimulatedEtcd.withDown(1, 0);
     Rules rules = new Rules(Duration.ofSeconds(10), 0, 0, false, false);
 
     // When

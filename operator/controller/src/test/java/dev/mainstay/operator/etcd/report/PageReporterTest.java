@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
  */
 class PageReporterTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
 
   @Test
   void metricsShowReport() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.sim.servedUntil.put(2, SimulatedEtcd.START.plus(Duration.ofDays(90)));
     prober.rounds(10);
 
@@ -51,7 +51,6 @@ class PageReporterTest {
   @Test
   void latenciesAreShownUntilStale() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.sim.performance = Pages.slow(3, 2, Kind.WAL_FSYNC, 1);
     prober.rounds(10);
     String fsync = "mainstay.etcd.member.wal.fsync.p99";
@@ -72,7 +71,6 @@ class PageReporterTest {
   @Test
   void frozenProberMakesPageAndMetricsUnknown() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.rounds(10);
     PageReporter reporter = reporter(prober);
     reporter.get();
@@ -99,7 +97,6 @@ class PageReporterTest {
   @Test
   void partitionIsUnknownAfterHoldTime() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.rounds(10);
 
     // When
@@ -117,7 +114,6 @@ class PageReporterTest {
   @Test
   void lostQuorumIsReportedWithoutApi() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.rounds(10);
 
     // When
@@ -138,7 +134,6 @@ class PageReporterTest {
   @Test
   void corruptionIsReportedWithoutApi() {
     // Given
-    SimulatedProber prober = registered(SimulatedEtcd.withDown(3, 0));
     prober.rounds(10);
     double before = value("mainstay.etcd.corrupt");
 
@@ -155,7 +150,6 @@ class PageReporterTest {
   @Test
   void pageHasPlanForFullDatabase() {
     // Given
-    SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0));
     EtcdTargets targets = SimulatedRounds.ofThree().targets();
     var reporter =
         new PageReporter(prober::latest, prober.factory, view -> SpacePlanner.plan(targets, view));

@@ -18,29 +18,28 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class StatusFactoryTest {
-  private static final Set<String> TYPES =
-      Set.of(
-          "Ready",
-          "Reconciling",
-          "Stalled",
-          "QuorumAvailable",
-          "FaultTolerant",
-          "MembersHealthy",
-          "MembershipConsistent",
-          "AlarmsClear",
-          "StorageHealthy",
-          "PerformanceHealthy",
-          "VersionsSupported",
-          "CertificatesValid",
-          "DisruptionAllowed",
-          "Paused");
+  private static final Map<String, String> ALL_GOOD =
+      Map.ofEntries(
+          Map.entry("Ready", "True Healthy"),
+          Map.entry("QuorumAvailable", "True Quorate"),
+          Map.entry("FaultTolerant", "True ToleranceSufficient"),
+          Map.entry("MembersHealthy", "True AllParticipating"),
+          Map.entry("MembershipConsistent", "True InSync"),
+          Map.entry("AlarmsClear", "True NoAlarms"),
+          Map.entry("StorageHealthy", "True WithinQuota"),
+          Map.entry("PerformanceHealthy", "True Nominal"),
+          Map.entry("VersionsSupported", "True Uniform"),
+          Map.entry("CertificatesValid", "True Valid"),
+          Map.entry("DisruptionAllowed", "True ToleranceAvailable"),
+          Map.entry("Reconciling", "False Observing"),
+          Map.entry("Stalled", "False NotStalled"),
+          Map.entry("Paused", "False NotPaused"));
 
   @Test
   void allConditionsOfHealthyClusterAreGood() {
@@ -57,23 +56,7 @@ class StatusFactoryTest {
     EtcdTopologyStatus status = new SimulatedProber(sim).rounds(20).status();
 
     // Then
-    assertThat(SimulatedProber.truths(status))
-        .containsExactlyInAnyOrderEntriesOf(
-            Map.ofEntries(
-                Map.entry("Ready", "True Healthy"),
-                Map.entry("QuorumAvailable", "True Quorate"),
-                Map.entry("FaultTolerant", "True ToleranceSufficient"),
-                Map.entry("MembersHealthy", "True AllParticipating"),
-                Map.entry("MembershipConsistent", "True InSync"),
-                Map.entry("AlarmsClear", "True NoAlarms"),
-                Map.entry("StorageHealthy", "True WithinQuota"),
-                Map.entry("PerformanceHealthy", "True Nominal"),
-                Map.entry("VersionsSupported", "True Uniform"),
-                Map.entry("CertificatesValid", "True Valid"),
-                Map.entry("DisruptionAllowed", "True ToleranceAvailable"),
-                Map.entry("Reconciling", "False Observing"),
-                Map.entry("Stalled", "False NotStalled"),
-                Map.entry("Paused", "False NotPaused")));
+    assertThat(SimulatedProber.truths(status)).containsExactlyInAnyOrderEntriesOf(ALL_GOOD);
     assertThat(status.quorumText()).isEqualTo("3/3");
     assertThat(status.failureDomains())
         .extracting(FailureDomain::name, FailureDomain::voters, FailureDomain::ifLost)
@@ -204,8 +187,8 @@ class StatusFactoryTest {
     EtcdTopologyStatus stale = prober.frozen(Duration.ofSeconds(181)).status(fresh);
 
     // Then
-    assertThat(SimulatedProber.truths(fresh)).containsOnlyKeys(TYPES);
-    assertThat(SimulatedProber.truths(stale)).containsOnlyKeys(TYPES);
+    assertThat(SimulatedProber.truths(fresh)).containsOnlyKeys(ALL_GOOD.keySet());
+    assertThat(SimulatedProber.truths(stale)).containsOnlyKeys(ALL_GOOD.keySet());
     assertThat(SimulatedProber.truths(stale).values()).noneMatch(t -> t.startsWith("True"));
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.vrrp.plan;
 
+import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 class AllocationTest {
   private static final Allocation EMPTY = new Allocation(0, Map.of());
-  private static final IpAddress VIP = ip("192.0.2.100");
   private static final Placement PLACE = new Placement("eth0", ip("192.0.2.11"));
   private static final Wishes NONE = new Wishes(Map.of(), 51);
 
@@ -117,33 +117,28 @@ class AllocationTest {
     // Given
     Map<IpAddress, Map<String, Placement>> wanted = new LinkedHashMap<>();
     wanted.put(ip("192.0.2.200"), Map.of("cp-1", PLACE));
-    wanted.put(ip("192.0.2.100"), Map.of("cp-1", PLACE));
+    wanted.put(VIP, Map.of("cp-1", PLACE));
 
     // When
     Allocation given = EMPTY.extend(wanted, List.of(), List.of(), new Wishes(Map.of(), 255));
 
     // Then
     assertThat(given.instances().get(ip("192.0.2.200")).routerId()).isEqualTo(255);
-    assertThat(given.instances().get(ip("192.0.2.100")).routerId()).isEqualTo(1);
+    assertThat(given.instances().get(VIP).routerId()).isEqualTo(1);
   }
 
   @Test
   void eachAddressHasItsOwnPreferredNode() {
     // Given
     Map<String, Placement> places = Map.of("cp-1", PLACE, "cp-2", PLACE, "cp-3", PLACE);
-    var wishes = new Wishes(Map.of(ip("192.0.2.100"), "cp-1", ip("192.0.2.101"), "cp-2"), 51);
+    var wishes = new Wishes(Map.of(VIP, "cp-1", ip("192.0.2.101"), "cp-2"), 51);
 
     // When
     Allocation given =
-        EMPTY.extend(
-            Map.of(ip("192.0.2.100"), places, ip("192.0.2.101"), places),
-            List.of(),
-            List.of(),
-            wishes);
+        EMPTY.extend(Map.of(VIP, places, ip("192.0.2.101"), places), List.of(), List.of(), wishes);
 
     // Then
-    assertThat(priorities(given, ip("192.0.2.100")))
-        .isEqualTo(Map.of("cp-1", 254, "cp-2", 170, "cp-3", 85));
+    assertThat(priorities(given, VIP)).isEqualTo(Map.of("cp-1", 254, "cp-2", 170, "cp-3", 85));
     assertThat(priorities(given, ip("192.0.2.101")))
         .isEqualTo(Map.of("cp-1", 170, "cp-2", 254, "cp-3", 85));
   }
