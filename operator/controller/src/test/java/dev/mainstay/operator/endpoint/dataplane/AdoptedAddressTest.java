@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests virtual IPs that are in use before Mainstay is installed. Three nodes run the real agent
  * and the real keepalived.
  */
-class AdoptedAddressTest {
+class AdoptedAddressTest extends ImageTestBase {
   /** API server, answer port and health port of one node. */
   static final String SERVERS =
       """
@@ -28,13 +25,6 @@ class AdoptedAddressTest {
           bind *:9443
           http-request return status 200 content-type text/plain string "NODE"
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   @Test
   void nodeWithTheAddressKeepsItAndNoConnectionFails() throws IOException {

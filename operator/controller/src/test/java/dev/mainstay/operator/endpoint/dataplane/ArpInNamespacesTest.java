@@ -3,21 +3,11 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The ARP probes of a real agent, answered by real kernels. */
-class ArpInNamespacesTest {
-  @TempDir Path directory;
-
-  @BeforeAll
-  static void image() {
-    DataPlaneImage.assumeThere();
-  }
-
+class ArpInNamespacesTest extends ImageTestBase {
   @Test
   void holderReportsASecondMachineAndChangesNoNeighboursCache() throws IOException {
     // Given: cp-1 has a second interface in the network, and a client has a wrong entry

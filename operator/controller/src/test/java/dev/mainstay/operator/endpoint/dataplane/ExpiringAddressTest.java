@@ -4,23 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifetime of a virtual IP, with the real kernel, keepalived and agent. */
-class ExpiringAddressTest {
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
-
+class ExpiringAddressTest extends ImageTestBase {
   @Test
   void addressStaysWithoutAgentAndDiskAndGoesWithTheLastProcess() throws IOException {
     assertThat(

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the real HAProxy in a container whose limit of open files is too low for all connections.
  */
-class FileLimitTest {
+class FileLimitTest extends ImageTestBase {
   private static final String START =
       DataPlaneImage.CA
           + """
@@ -29,13 +27,6 @@ class FileLimitTest {
       kill %1
       wait
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   /**
    * HAProxy needs two files for each connection and 200 for itself. It reserves 800 connections for

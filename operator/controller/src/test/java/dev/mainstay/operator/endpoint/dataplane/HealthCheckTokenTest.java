@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,14 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs the real HAProxy in front of fake API servers, with and without anonymous access. {@code
  * servers.sh} has their kinds.
  */
-class HealthCheckTokenTest {
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
-
+class HealthCheckTokenTest extends ImageTestBase {
   /** CHECKS are the answers to HAProxy's own checks, AGENT those on {@code /check/NAME}. */
   @ParameterizedTest(name = "{0}; token: {1}")
   @CsvSource(

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the real HAProxy with the golden files, on a host without IPv6 and with hostile clients. */
-class LiveHaproxyTest {
+class LiveHaproxyTest extends ImageTestBase {
   private static final String BEGIN =
       DataPlaneImage.CA
           + """
@@ -37,13 +35,6 @@ class LiveHaproxyTest {
       }
       for _ in {1..50}; do (exec 3<>"/dev/tcp/127.0.0.1/$PORT") 2>/dev/null && break; sleep 0.1; done
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   /** The boot option {@code ipv6.disable=1} is common on hardened hosts. */
   @ParameterizedTest(name = "{0}, port {1}")

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs keepalived's check of the load balancers beside two real ones that end, return and hang. */
-class LoadBalancerCheckTest {
+class LoadBalancerCheckTest extends ImageTestBase {
   private static final String LOAD_BALANCER =
       """
       defaults
@@ -20,13 +17,6 @@ class LoadBalancerCheckTest {
           bind "127.0.0.1:${MAINSTAY_HEALTH_PORT}"
           http-request return status 200 content-type text/plain string "ok\\n" if { path /healthz }
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   /**
    * One is enough, because the other may be replaced. But a frozen one gets half of the clients.

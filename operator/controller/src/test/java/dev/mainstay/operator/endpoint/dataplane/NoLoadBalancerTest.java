@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three real keepalived processes. The clients use the API servers' port. If no load balancer
  * works anywhere, a node whose API server answers has to hold the virtual IP.
  */
-class NoLoadBalancerTest {
+class NoLoadBalancerTest extends ImageTestBase {
   /** The answer of Go's TLS server to a request without TLS. */
   private static final String API_SERVER =
       """
@@ -36,13 +33,6 @@ class NoLoadBalancerTest {
           bind 127.0.0.1:9441
           http-request return status 200 content-type text/plain string '{"backendsUp":3}'
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   @Test
   void apiServerAnswersUntilOneLoadBalancerWorksAgain() throws IOException {

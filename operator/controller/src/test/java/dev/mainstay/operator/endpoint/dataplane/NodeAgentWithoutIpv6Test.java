@@ -3,13 +3,10 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the node agent of the image on a host that was booted with {@code ipv6.disable=1}. */
-class NodeAgentWithoutIpv6Test {
+class NodeAgentWithoutIpv6Test extends ImageTestBase {
   private static final String SCRIPT =
       """
       export JDK_JAVA_OPTIONS=@/app/agent.options MAINSTAY_SLOT_BASE=9440
@@ -22,13 +19,6 @@ class NodeAgentWithoutIpv6Test {
       done
       cat /check/log
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   @Test
   void agentReports() throws IOException {

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Gives the golden files to the configuration checkers of keepalived and HAProxy. */
-class RealCheckerTest {
+class RealCheckerTest extends ImageTestBase {
   private static final Path GOLDEN = Path.of("../golden");
 
   // keepalived refuses a missing interface. The goldens use eth0, which every container has.
@@ -25,13 +23,6 @@ class RealCheckerTest {
       mkdir -p /run/mainstay
       cd /check; for f in *; do haproxy -c -f "$f" || { echo "$f: refused"; exit 1; }; done
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   @Test
   void keepalivedAcceptsEveryGolden() throws IOException {

@@ -3,21 +3,11 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The agent's nftables rules in a real kernel. {@code vrrp/redirect.sh} has the machines. */
-class RedirectedPortTest {
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
-
+class RedirectedPortTest extends ImageTestBase {
   @Test
   void onlyConnectionsToTheVirtualIpAreRedirected() throws IOException {
     assertThat(

@@ -11,27 +11,17 @@ import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents and keepalived on three nodes whose second network fails in several ways. */
-class TwoNetworksInNamespacesTest {
+class TwoNetworksInNamespacesTest extends ImageTestBase {
   private static final String FIRST_SERVED = "192.0.2.100: BACKUP BACKUP MASTER 1";
   private static final String SECOND_SERVED = "198.51.100.100: BACKUP BACKUP MASTER 1";
 
   /** Slower than the default, so that a busy machine moves nothing. */
   private static final Timing TIMING = new Timing(300);
-
-  @TempDir Path directory;
-
-  @BeforeAll
-  static void image() {
-    DataPlaneImage.assumeThere();
-  }
 
   /** cp-1 has no such interface, cp-2 has no address on it, and cp-3 has no carrier. */
   @Test

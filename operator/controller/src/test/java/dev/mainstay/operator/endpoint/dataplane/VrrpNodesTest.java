@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three real keepalived processes with the golden files, each in its own network namespace.
  */
-class VrrpNodesTest {
+class VrrpNodesTest extends ImageTestBase {
   /** cp-2 answers on the virtual IP like a load balancer. */
   private static final String ANSWER =
       """
@@ -24,13 +21,6 @@ class VrrpNodesTest {
           bind *:9443
           http-request return status 200 content-type text/plain string "cp-2 3\\n"
       """;
-
-  @TempDir private Path directory;
-
-  @BeforeEach
-  void imageIsThere() {
-    DataPlaneImage.assumeThere();
-  }
 
   /** cp-1 has the highest priority, so it would keep the virtual IP if it ever took it. */
   @Test

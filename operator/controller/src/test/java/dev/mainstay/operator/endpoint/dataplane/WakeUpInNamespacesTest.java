@@ -3,17 +3,14 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Real agents, keepalived and kernels, with clients that send nothing. Only a reset can end their
  * connections. What client-go does then is shown in a cluster.
  */
-class WakeUpInNamespacesTest {
+class WakeUpInNamespacesTest extends ImageTestBase {
   private static final String START =
       """
       . /check/nodes.sh
@@ -21,13 +18,6 @@ class WakeUpInNamespacesTest {
       start cp-1 cp-2 cp-3
       eventually has_address cp-1 && eventually redirects cp-1 || echo "cp-1 does not serve"
       """;
-
-  @TempDir Path directory;
-
-  @BeforeAll
-  static void image() {
-    DataPlaneImage.assumeThere();
-  }
 
   @Test
   void twoFailoversWakeAllClientsAndSpareThoseThatHaveReconnected() throws IOException {
