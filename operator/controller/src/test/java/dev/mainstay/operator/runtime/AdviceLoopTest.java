@@ -12,7 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +34,18 @@ class AdviceLoopTest {
           EndpointReason.ADDRESS_MANAGED,
           EndpointReason.SERVICE_HANDED_BACK);
 
-  @AutoClose private OperatorLoop loop;
+  private OperatorLoop loop;
   private User user;
 
   @BeforeEach
   void makeCluster(@TempDir Path folder) throws Exception {
     loop = new OperatorLoop(folder);
     user = new User(loop);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    loop.close();
   }
 
   @Test

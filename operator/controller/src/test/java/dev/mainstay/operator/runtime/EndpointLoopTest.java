@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator writes for a ControlPlaneEndpoint, from the first object to the last. */
 class EndpointLoopTest {
-  @AutoClose private OperatorLoop loop;
+  private OperatorLoop loop;
 
   @BeforeEach
   void makeCluster(@TempDir Path folder) throws Exception {
     loop = new OperatorLoop(folder);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    loop.close();
   }
 
   @Test

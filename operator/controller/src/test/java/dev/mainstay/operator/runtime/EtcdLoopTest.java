@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.training.Refusal;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,11 +18,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EtcdLoopTest {
   private static final String HEALTHY = "Normal EtcdTopology Healthy";
 
-  @AutoClose private OperatorLoop loop;
+  private OperatorLoop loop;
 
   @BeforeEach
   void makeCluster(@TempDir Path folder) throws Exception {
     loop = new OperatorLoop(folder);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    loop.close();
   }
 
   @ParameterizedTest(name = "after {0}")

@@ -9,7 +9,7 @@ import dev.mainstay.operator.training.Refusal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class ServiceLoopTest {
   private static final String CONDITION = "ServiceUsesEndpoint";
   private static final String VIRTUAL_IP = "127.0.0.9 8443";
 
-  @AutoClose private OperatorLoop loop;
+  private OperatorLoop loop;
   private int apiPort;
 
   @BeforeEach
@@ -40,6 +40,11 @@ class ServiceLoopTest {
             {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kubernetes"},
              "spec": {"ports": [{"name": "https", "port": 443, "targetPort": %d}]}}"""
                 .formatted(apiPort));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    loop.close();
   }
 
   @Test
