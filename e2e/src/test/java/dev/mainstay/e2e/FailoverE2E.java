@@ -106,17 +106,11 @@ class FailoverE2E {
    */
   private void assertReportedOutageMatchesProbe(Runnable given) {
     var told = new AtomicReference<Failover>();
+    given.run();
 
     // When
-    OutageReport seen =
-        SharedCluster.onTime(
-            "node kill",
-            () -> {
-              whole();
-              given.run();
-              return killHolder(told);
-            },
-            r -> isClose(r, told.get()));
+    OutageReport seen = killHolder(told);
+    System.out.println("node kill: " + seen.summary());
 
     // Then
     assertThat(isClose(seen, told.get()))
@@ -127,14 +121,15 @@ class FailoverE2E {
   /**
    * Whether both outages differ by at most 20 % or 50 ms, whichever is more. The probe's outage
    * starts with a request that the holder could not answer any more. So it may start earlier than
-   * the fault by the time that an answer takes.
+   * the fault by the time that an answer takes. It is also uncertain by the time that the probe was
+   * late.
    */
   private static boolean isClose(OutageReport seen, Failover told) {
     if (told.outageMillis() == null) {
       return false;
     }
     long longest = seen.longestOutageMillis();
-    long allowed = OutageReport.allowedErrorMillis(longest);
+    long allowed = OutageReport.allowedErrorMillis(longest) + seen.maxLatenessMillis();
     long more = longest - told.outageMillis();
     return -allowed <= more && more <= allowed + seen.medianMillis();
   }

@@ -32,14 +32,7 @@ class HostileClientsE2E {
     List<String> effects = new ArrayList<>();
 
     // When
-    OutageReport seen =
-        SharedCluster.onTime(
-            "hostile clients of port " + port,
-            () -> {
-              effects.clear();
-              return attacked(port, effects);
-            },
-            report -> effects.isEmpty());
+    OutageReport seen = attacked(port, effects);
 
     // Then
     assertThat(effects).as(seen.summary()).isEmpty();

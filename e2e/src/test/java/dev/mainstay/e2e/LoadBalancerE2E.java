@@ -7,13 +7,11 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
-import dev.mainstay.e2e.lab.OutageReport.Attempt;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,14 +58,8 @@ class LoadBalancerE2E {
   @ValueSource(strings = {"lb-a", "lb-b"})
   void aReplacedHaproxyPodCostsNothing(String component) {
     // When
-    OutageReport seen =
-        SharedCluster.onTime(
-            "pod " + component + " of the holder replaced",
-            () -> {
-              whole();
-              return replace(component);
-            },
-            r -> r.failed() == 0);
+    OutageReport seen = replace(component);
+    System.out.println("pod " + component + " of the holder replaced: " + seen.summary());
 
     // Then
     assertThat(seen.failed()).as(seen.summary()).isZero();
@@ -104,35 +96,26 @@ class LoadBalancerE2E {
 
   /**
    * Asserts that only requests fail which started before the fault or up to 100 ms after it, until
-   * the kernel has closed the port. The address must stay on the holder.
+   * the kernel has closed the port. A busy machine delays that as much as it delays the probe. The
+   * address must stay on the holder.
    */
   private void assertOnlyOpenRequestsFail(String what, Runnable fault) {
-    var struck = new AtomicReference<Instant>();
+    Instant struck;
+    OutageReport seen;
 
     // When
-    OutageReport seen =
-        SharedCluster.onTime(
-            what,
-            () -> {
-              whole();
-              try (OutageProbe probe = probe()) {
-                fault.run();
-                struck.set(Instant.now()); // the fault is certainly in place now
-                probe.awaitQuiet(Duration.ofSeconds(4), LONG);
-                return probe.stop();
-              }
-            },
-            r -> late(r, struck.get()).isEmpty());
+    try (OutageProbe probe = probe()) {
+      fault.run();
+      struck = Instant.now(); // the fault is certainly in place now
+      probe.awaitQuiet(Duration.ofSeconds(4), LONG);
+      seen = probe.stop();
+    }
+    System.out.println(what + ": " + seen.summary());
 
     // Then
-    assertThat(late(seen, struck.get())).as(seen.summary()).isEmpty();
+    Instant closed = struck.plusMillis(100 + seen.maxLatenessMillis());
+    assertThat(seen.failures()).as(seen.summary()).noneMatch(a -> a.start().isAfter(closed));
     assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(holder.name());
-  }
-
-  private static List<Attempt> late(OutageReport seen, Instant struck) {
-    return seen.failures().stream()
-        .filter(a -> a.start().isAfter(struck.plus(Duration.ofMillis(100))))
-        .toList();
   }
 
   /**

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageReport;
-import dev.mainstay.e2e.lab.OutageReport.Attempt;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,27 +32,21 @@ class RollOutE2E {
   void loadBalancerSettings() {
     assertNoConnectionFails(
         "roll-out of HAProxy's settings",
-        "{\"loadBalancer\":{\"timeouts\":{\"idleSeconds\":%s}}}",
-        List.of("600", "900", "1200"));
+        "{\"loadBalancer\":{\"timeouts\":{\"idleSeconds\":600}}}");
   }
 
   /** keepalived reloads its configuration on each node. */
   @Test
   void failoverProfile() {
     assertNoConnectionFails(
-        "change of the failover profile",
-        "{\"failover\":{\"profile\":\"%s\"}}",
-        List.of("Fast", "Relaxed", "Balanced"));
+        "change of the failover profile", "{\"failover\":{\"profile\":\"Fast\"}}");
   }
 
   /** All pods are replaced. The holder's keepalived is last, after a planned switchover. */
   @Test
   void images() {
     NextImage.tag(SharedCluster.settled());
-    assertNoConnectionFails(
-        "roll-out of the images",
-        NextImage.spec("%1$s"),
-        List.of(NextImage.NAME, Mainstay.IMAGE, NextImage.NAME));
+    assertNoConnectionFails("roll-out of the images", NextImage.spec(NextImage.NAME));
   }
 
   /** The operator rolls out the change only after the pause. */
@@ -130,23 +122,8 @@ class RollOutE2E {
     return new Pods(scene.cluster(), "lb-a", scene.holder()).get("{.items[*].metadata.uid}");
   }
 
-  /**
-   * Asserts that no new connection fails during a change. If the probe is late, the test changes
-   * the spec again. It needs a new value each time, because the same value would change nothing.
-   */
-  private static void assertNoConnectionFails(String what, String spec, List<String> values) {
-    var left = values.iterator();
-    var lost = new AtomicReference<List<Attempt>>(List.of());
-    var _ =
-        SharedCluster.onTime(
-            what, () -> change(what, spec.formatted(left.next()), lost), r -> lost.get().isEmpty());
-
-    assertThat(lost.get()).isEmpty();
-  }
-
-  /** Makes the change and records the failures that a move of the address does not explain. */
-  private static OutageReport change(
-      String what, String spec, AtomicReference<List<Attempt>> lost) {
+  /** Asserts that during a change no connection fails, unless a move of the address explains it. */
+  private static void assertNoConnectionFails(String what, String spec) {
     try (Scene scene = Scene.underLoad()) {
       scene.mainstay().change(spec);
       Waiting.until(
@@ -155,8 +132,7 @@ class RollOutE2E {
           Duration.ofSeconds(2), // rarely, because kubectl needs the CPU that the load needs
           scene.mainstay()::rolledOut);
       OutageReport seen = scene.whole(what);
-      lost.set(scene.lostForNoReason(seen));
-      return seen;
+      assertThat(scene.lostForNoReason(seen)).isEmpty();
     }
   }
 }

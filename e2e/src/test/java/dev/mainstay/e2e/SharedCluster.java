@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
-import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * One three-node cluster with Mainstay for all scenarios, because its start takes longer than most
@@ -19,7 +15,6 @@ import org.junit.jupiter.api.Assumptions;
 final class SharedCluster {
   static final Duration LONG = Duration.ofMinutes(5);
   private static final String NAME = "e2e";
-  private static final int MAX_LATE_MILLIS = 50;
   private static @Nullable Mainstay mainstay;
 
   private SharedCluster() {}
@@ -72,28 +67,5 @@ final class SharedCluster {
   static void awaitAllMembers(Mainstay mainstay) {
     mainstay.awaitTolerance(1, LONG);
     assertThat(mainstay.etcd().at("/status/quorum/participating").asInt()).isEqualTo(3);
-  }
-
-  /**
-   * Measures again, at most twice, if the result is bad and the machine was too busy. The machine
-   * was too busy if the probe or half of the answers were late. On a small machine the client and
-   * the servers share two cores, so a late client proves nothing about the servers. If all attempts
-   * were late, the test is skipped.
-   */
-  static OutageReport onTime(
-      String what, Supplier<OutageReport> measure, Predicate<OutageReport> good) {
-    for (int attempt = 1; ; attempt++) {
-      OutageReport seen = measure.get();
-      System.out.println(what + ": " + seen.summary());
-      if (good.test(seen)
-          || Math.max(seen.maxLatenessMillis(), seen.medianMillis()) <= MAX_LATE_MILLIS) {
-        return seen;
-      }
-      if (attempt == 3) {
-        String why = what + ": this machine is too busy to measure; last: " + seen.summary();
-        System.out.println("SKIPPED " + why);
-        return Assumptions.abort(why);
-      }
-    }
   }
 }

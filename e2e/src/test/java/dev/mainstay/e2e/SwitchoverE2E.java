@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.lab.LabNode;
-import dev.mainstay.e2e.lab.OutageReport.Attempt;
 import dev.mainstay.e2e.lab.RequiresDocker;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -32,26 +29,15 @@ class SwitchoverE2E {
    * @param move moves the address and returns the entry on the resource
    */
   private static void assertNoConnectionFails(String what, Function<Scene, Failover> move) {
-    var lost = new AtomicReference<List<Attempt>>(List.of());
-    var _ =
-        SharedCluster.onTime(
-            what,
-            () -> {
-              try (Scene scene = Scene.underLoad()) {
-                Failover told = move.apply(scene);
-                System.out.printf(
-                    "on the resource: %s, %d ms, %s to %s, %s%n",
-                    told.kind(), told.outageMillis(), told.from(), told.to(), told.cause());
-                assertThat(told.kind().name()).isEqualTo("Switchover");
-                assertThat(told.from()).isEqualTo(scene.holder().name());
-                var seen = scene.whole(what);
-                lost.set(scene.lostForNoReason(seen));
-                return seen;
-              }
-            },
-            r -> lost.get().isEmpty());
-
-    assertThat(lost.get()).isEmpty();
+    try (Scene scene = Scene.underLoad()) {
+      Failover told = move.apply(scene);
+      System.out.printf(
+          "on the resource: %s, %d ms, %s to %s, %s%n",
+          told.kind(), told.outageMillis(), told.from(), told.to(), told.cause());
+      assertThat(told.kind().name()).isEqualTo("Switchover");
+      assertThat(told.from()).isEqualTo(scene.holder().name());
+      assertThat(scene.lostForNoReason(scene.whole(what))).isEmpty();
+    }
   }
 
   private static Failover moveByRequest(Scene scene) {
