@@ -180,10 +180,12 @@ public final class OutageProbe implements AutoCloseable {
       var _ = calmAttempts.updateAndGet(n -> calm ? n + 1 : 0);
       return;
     }
-    if (failure != null) {
+    Attempt ended =
+        new Attempt(start, Duration.ofNanos(System.nanoTime() - began), failure).within(timeout);
+    if (ended.failure() != null) {
       lastFailure = Instant.now();
     }
-    attempts.add(new Attempt(start, Duration.ofNanos(System.nanoTime() - began), failure));
+    attempts.add(ended);
   }
 
   /**

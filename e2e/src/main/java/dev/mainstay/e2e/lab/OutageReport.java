@@ -65,7 +65,17 @@ public record OutageReport(
    * @param took time until the answer or the failure
    * @param failure null if the attempt succeeded
    */
-  public record Attempt(Instant start, Duration took, @Nullable Failure failure) {}
+  public record Attempt(Instant start, Duration took, @Nullable Failure failure) {
+    /**
+     * Counts an answer after the limit as a time-out. The kernel repeats a lost SYN after a second.
+     * If the thread that ends the attempt is late then, a success would split an outage in two.
+     */
+    Attempt within(Duration limit) {
+      return failure == null && took.compareTo(limit) >= 0
+          ? new Attempt(start, took, Failure.TIMEOUT)
+          : this;
+    }
+  }
 
   /**
    * The time from the start of the first failed attempt to the start of the next good one. The
