@@ -21,6 +21,7 @@
     <module>crds</module>
     <module>operator/protocol</module>
     <module>operator/agent</module>
+    <module>operator/backup</module>
     <module>operator/controller</module>
     <module>e2e</module>
   </modules>
@@ -43,6 +44,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jagged.version>1.0.0</jagged.version>
     <jte.version>3.2.5</jte.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

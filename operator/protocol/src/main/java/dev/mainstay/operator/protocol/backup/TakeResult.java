@@ -1,0 +1,21 @@
+package dev.mainstay.operator.protocol.backup;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The termination message of the container {@code take}, as JSON.
+ *
+ * @param failure why the ordered backup was not taken, or the tools were not installed
+ * @param newest the newest proven backup on the node, which may be from an earlier pod
+ * @param count number of proven backups on the node
+ * @param hash of the backup that this pod took
+ * @param membersAgree null if the hash of the order could not be compared
+ * @param sealFailure why something is missing in the outbox
+ */
+public record TakeResult(
+    @Nullable BackupFailure failure,
+    @Nullable ProvenBackup newest,
+    int count,
+    @Nullable KeyHash hash,
+    @Nullable Boolean membersAgree,
+    @Nullable BackupFailure sealFailure) {}
