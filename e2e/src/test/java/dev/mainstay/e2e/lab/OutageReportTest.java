@@ -14,12 +14,33 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OutageReportTest {
   private static final Instant BEGIN = Instant.parse("2026-11-21T10:00:00Z");
   private static final int PACE_MILLIS = 20;
+
+  @Test
+  void answerAfterTheLimitDoesNotSplitAnOutage() {
+    // Given
+    Duration limit = Duration.ofSeconds(1);
+    Instant start = Instant.EPOCH;
+    List<Attempt> attempts =
+        List.of(
+            new Attempt(start, limit, Failure.TIMEOUT),
+            new Attempt(start.plusMillis(20), limit.plusMillis(9), null),
+            new Attempt(start.plusMillis(40), limit, Failure.TIMEOUT),
+            new Attempt(start.plusMillis(60), limit.minusMillis(1), null));
+
+    // When
+    OutageReport report = OutageReport.of(attempts.stream().map(a -> a.within(limit)).toList(), 0);
+
+    // Then
+    assertThat(report.outages()).hasSize(1);
+    assertThat(report.longestOutageMillis()).isEqualTo(60);
+  }
 
   @ParameterizedTest(name = "{0}: {3}")
   @CsvSource(
