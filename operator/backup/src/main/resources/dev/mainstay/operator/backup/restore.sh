@@ -338,9 +338,9 @@ manifest() { if [[ -f $LIVE/$1.yaml ]]; then say "$LIVE/$1.yaml"; else say "$PAR
 # flag POD NAME
 flag() { sed -n "s/^ *- [\"']\{0,1\}--$2=//p" "$(manifest "$1")" | tail -n 1 | sed "s/[\"' ]*\$//"; }
 
+# kubeadm writes the name of a volume or mount at most two lines below its path.
 data_volume() {
-  sed -n '/name: etcd-data$/{x;p;x;}; /^[ -]*'"$1"': /h' "$(manifest etcd)" |
-    sed -n "s/^[ -]*$1: //p" | tail -n 1
+  { grep -B 2 'name: etcd-data$' "$(manifest etcd)" || true; } | sed -n "s/^[ -]*$1: //p" | tail -n 1
 }
 
 is_kubeadm_node() {
@@ -395,11 +395,13 @@ prepare_change() {
 # Prints the IDs of the processes that have one of the arguments. grep gets them on its input,
 # because it would otherwise find itself.
 processes() {
-  say "$@" | { grep -l -s -z -x -F -f - /proc/[0-9]*/cmdline || true; } | cut -d / -f 3
+  local files=(/proc/[0-9]*/cmdline)
+  say "$@" | { grep -lszxF --file=- -- "${files[@]}" || true; } | cut -d / -f 3
 }
 
 # The kubelet can start a container once more before it notices that the manifest is gone.
 end_processes() {
+  local files=(/proc/[0-9]*/cmdline)
   local start=$SECONDS quiet=0 signal=TERM pids api
   api=--advertise-address=$(flag kube-apiserver advertise-address)
   [[ $api != *= ]] || api=--etcd-servers=$(flag kube-apiserver etcd-servers)
