@@ -1,0 +1,76 @@
+package dev.mainstay.operator.backup.offsite;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The name of an encrypted file, in the outbox and in the bucket. These names are stored data.
+ *
+ * @param digest of the content and the recipients; empty for a backup
+ */
+record ObjectName(Kind kind, Instant time, String node, String digest) {
+  static final String SUFFIX = ".tar.age";
+  static final Comparator<ObjectName> OLDEST_FIRST =
+      Comparator.comparing(ObjectName::time).thenComparing(ObjectName::file);
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT)
+          .withZone(ZoneOffset.UTC);
+
+  /** In the order of sending: a backup in the bucket always has its tools and keys there. */
+  enum Kind {
+    TOOLS("tools", "-([0-9a-f]{16})"),
+    KEYS("keys", "-([0-9a-f]{16})"),
+    BACKUP("etcd", "()");
+
+    private final String word;
+    private final Pattern pattern;
+
+    Kind(String word, String digest) {
+      this.word = word;
+      this.pattern =
+          Pattern.compile(word + "-(\\d{8}T\\d{6}Z)-([\\w.-]{1,253})" + digest + "\\.tar\\.age");
+    }
+  }
+
+  /** Empty if Mainstay has not made this name. */
+  static Optional<ObjectName> parse(String file) {
+    for (var kind : Kind.values()) {
+      var match = kind.pattern.matcher(file);
+      if (match.matches()) {
+        try {
+          var time = TIME.parse(match.group(1), Instant::from);
+          return Optional.of(new ObjectName(kind, time, match.group(2), match.group(3)));
+        } catch (DateTimeParseException e) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The name without {@link #SUFFIX}. For a backup, this is its name on the node. */
+  String stem() {
+    return kind.word + "-" + TIME.format(time) + "-" + node + (isBackup() ? "" : "-" + digest);
+  }
+
+  String file() {
+    return stem() + SUFFIX;
+  }
+
+  boolean isBackup() {
+    return kind == Kind.BACKUP;
+  }
+
+  boolean hasKindAndNodeOf(ObjectName other) {
+    return kind == other.kind && node.equals(other.node);
+  }
+}

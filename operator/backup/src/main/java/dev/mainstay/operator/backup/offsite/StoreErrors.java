@@ -1,0 +1,89 @@
+package dev.mainstay.operator.backup.offsite;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
+
+/**
+ * Turns a failed request into a cause and a remedy. The store's own text is left out, because some
+ * stores repeat the access key and the signed request in it.
+ */
+final class StoreErrors {
+  private StoreErrors() {}
+
+  static String explain(Throwable e) {
+    if (e instanceof AwsServiceException refusal) {
+      return explainRefusal(refusal);
+    }
+    if (isTimeout(e)) {
+      return "the request has timed out. Check the store, and the network between the"
+          + " control-plane nodes and it.";
+    }
+    if (has(e, UnknownHostException.class)) {
+      return "the host name is unknown. Check the key endpoint of the Secret, and DNS.";
+    }
+    if (has(e, ConnectException.class) || has(e, NoRouteToHostException.class)) {
+      return "there is no connection. Check the key endpoint of the Secret, and that the store"
+          + " runs.";
+    }
+    if (has(e, SSLException.class)) {
+      return "TLS has failed. Check that the endpoint speaks https, that its certificate is valid"
+          + " for this host name, and that the key ca.crt of the Secret has its CA.";
+    }
+    if (has(e, StoreConnections.AnswerTooLongException.class)) {
+      return "the answer is too long. Check that the endpoint is an S3 store, and that old backups"
+          + " can be deleted.";
+    }
+    if (has(e, IOException.class)) {
+      return "the connection broke before the answer was complete. Check the store, and any proxy"
+          + " in front of it.";
+    }
+    return "the answer cannot be understood ("
+        + e.getClass().getSimpleName()
+        + "). Check that the endpoint is an S3 store.";
+  }
+
+  /** Whether each further request would only wait as long again. */
+  static boolean isTimeout(Throwable e) {
+    return has(e, SocketTimeoutException.class) || has(e, ApiCallAttemptTimeoutException.class);
+  }
+
+  private static String explainRefusal(AwsServiceException e) {
+    var given = e.awsErrorDetails() == null ? null : e.awsErrorDetails().errorCode();
+    var code = given != null && given.matches("([A-Z][a-z]+){1,8}") ? given : "";
+    var answer = ("the store answers " + e.statusCode() + " " + code).strip() + ". ";
+    if (code.equals("RequestTimeTooSkewed")) {
+      return answer + "Correct the clock of the node or of the store.";
+    }
+    return answer
+        + switch (e.statusCode()) {
+          case 401, 403 ->
+              "Check accessKey and secretKey in the Secret, and their rights to list, put, get and"
+                  + " delete objects.";
+          case 404 ->
+              code.isEmpty() || code.equals("NoSuchBucket")
+                  ? "The bucket does not exist. Create it, or correct the key bucket of the Secret."
+                  : "The store has lost the upload. Check its health and its lifecycle rules.";
+          case 301, 302, 303, 307, 308 ->
+              "Mainstay follows no redirect. Put the bucket's own endpoint and region into the"
+                  + " Secret.";
+          case 429, 500, 502, 503, 504 ->
+              "It is overloaded or out of order. Check its health. The next backup tries again.";
+          case 507 -> "It is full. Free some space there.";
+          default -> "Check endpoint and region in the Secret, and the store's log.";
+        };
+  }
+
+  private static boolean has(Throwable e, Class<? extends Throwable> type) {
+    return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+        .limit(20)
+        .anyMatch(type::isInstance);
+  }
+}
