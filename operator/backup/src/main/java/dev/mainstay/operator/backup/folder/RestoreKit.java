@@ -1,0 +1,54 @@
+package dev.mainstay.operator.backup.folder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Puts everything that a restore needs beside the backups. Equal files are not written again. */
+public final class RestoreKit {
+  private static final String SCRIPT = "/dev/mainstay/operator/backup/restore.sh";
+
+  static final List<String> FILES =
+      List.of("restore", "cluster.info", "bin/etcdctl", "bin/etcdutl");
+
+  private RestoreKit() {}
+
+  public static void install(Path folder, Path programs, BackupOrder order) throws IOException {
+    var bin = Files.createDirectories(folder.resolve("bin"));
+    DurableFiles.chmod(bin, DurableFiles.EXECUTABLE);
+    DurableFiles.copy(programs.resolve("etcdctl"), bin.resolve("etcdctl"), DurableFiles.EXECUTABLE);
+    if (Files.exists(programs.resolve("etcdutl"))) {
+      DurableFiles.copy(
+          programs.resolve("etcdutl"), bin.resolve("etcdutl"), DurableFiles.EXECUTABLE);
+    } else {
+      // The script would prefer it, although it belongs to another version of etcd.
+      Files.deleteIfExists(bin.resolve("etcdutl"));
+    }
+    DurableFiles.write(
+        folder.resolve("cluster.info"), clusterInfo(order).getBytes(UTF_8), DurableFiles.PRIVATE);
+    DurableFiles.write(folder.resolve("restore"), script(), DurableFiles.EXECUTABLE);
+  }
+
+  private static String clusterInfo(BackupOrder order) {
+    return String.join(
+        "\n",
+        "format=1",
+        "topology=" + SafeText.name(order.topology()),
+        "stacked=" + order.stacked(),
+        "members=" + SafeText.members(order.members()),
+        "");
+  }
+
+  private static byte[] script() throws IOException {
+    try (var script = RestoreKit.class.getResourceAsStream(SCRIPT)) {
+      if (script == null) {
+        throw new IOException("the image lacks the resource " + SCRIPT);
+      }
+      return script.readAllBytes();
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package dev.mainstay.operator.backup.take;
+
+import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.folder.BackupFolder;
+import dev.mainstay.operator.backup.folder.BackupInfo;
+import dev.mainstay.operator.backup.folder.SafeText;
+import dev.mainstay.operator.backup.folder.Sha256;
+import dev.mainstay.operator.backup.offsite.ClusterKeys;
+import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.ProvenBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Saves one snapshot, has it proven, and keeps it. */
+final class NewBackup {
+  private final Pod pod;
+  private final BackupOrder order;
+  private final BackupFolder folder;
+
+  NewBackup(Pod pod, BackupOrder order, BackupFolder folder) {
+    this.pod = pod;
+    this.order = order;
+    this.folder = folder;
+  }
+
+  Proof.Result make(BackupOrder.Snapshot from) throws BackupException {
+    var member = SafeText.name(from.member());
+    try {
+      var source = pod.member(from.url());
+      var status = source.status();
+      requireCluster(from.url(), status.clusterId());
+      Room.require(pod, order.node(), status.databaseBytes());
+      var witness = pod.member(from.witnessUrl());
+      var before = witness.count(0);
+      requireCluster(from.witnessUrl(), before.clusterId());
+      // After a linearizable read, the source has applied everything that the witness has counted.
+      source.count(0);
+
+      var slot = folder.freeSlot(pod.clock().instant(), order.node());
+      var draft = folder.draft(slot.name());
+      pod.log().accept("Saving " + slot.name() + " from member " + member);
+      long start = pod.nanoTime().getAsLong();
+      source.save(draft, pod.limits().saveOf(status.databaseBytes()));
+      long saveMillis = pod.millisSince(start);
+      long bytes = Files.size(draft);
+      // Hashed before the proof, so that damage after the proof cannot get a matching digest.
+      var sha256 = Sha256.of(draft);
+      pod.log().accept("Saved " + bytes + " bytes in " + saveMillis + " ms");
+
+      var proof = new Proof(pod, witness, before).prove(draft, bytes, from.compareWith());
+      var backup =
+          new ProvenBackup(
+              slot.name(),
+              slot.time().toString(),
+              member,
+              proof.revision(),
+              proof.keys(),
+              bytes,
+              sha256,
+              saveMillis,
+              proof.restoreMillis(),
+              proof.proveMillis(),
+              proof.keysCompared());
+      folder.keep(
+          new BackupInfo(
+              backup,
+              order.node(),
+              status.clusterId(),
+              status.version(),
+              SafeText.members(order.members()),
+              fingerprints()));
+      pod.log()
+          .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
+      folder.prune(slot.name(), order.keep());
+      return proof;
+    } catch (IOException e) {
+      throw Room.explain(
+          pod, Cause.SAVE_FAILED, "A snapshot of member " + member + " cannot be saved", e);
+    }
+  }
+
+  private void requireCluster(String url, String clusterId) throws BackupException {
+    if (!clusterId.equals(order.clusterId())) {
+      throw new BackupException(
+          Cause.SAVE_FAILED,
+          "The member at "
+              + url
+              + " belongs to cluster "
+              + clusterId
+              + " instead of "
+              + order.clusterId()
+              + ". Check the client URLs of the members.");
+    }
+  }
+
+  /** With these, the restore script notices a node whose keys do not fit the backup. */
+  private Map<String, String> fingerprints() {
+    if (!order.stacked()) {
+      return Map.of();
+    }
+    var kubernetes = pod.folders().kubernetes();
+    var files = new HashMap<String, Path>();
+    files.put(BackupInfo.CA, kubernetes.resolve("pki/ca.crt"));
+    files.put(BackupInfo.SERVICE_ACCOUNT, kubernetes.resolve("pki/sa.pub"));
+    ClusterKeys.encryptionConfig(kubernetes)
+        .ifPresent(file -> files.put(BackupInfo.ENCRYPTION, file));
+    var fingerprints = new HashMap<String, String>();
+    files.forEach(
+        (key, file) -> {
+          try {
+            fingerprints.put(key, Sha256.of(file));
+          } catch (IOException e) {
+            pod.log().accept("The backup has no " + key + ": " + e);
+          }
+        });
+    return fingerprints;
+  }
+}
