@@ -1,0 +1,117 @@
+package dev.mainstay.operator.backup.take;
+
+import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.TakeResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/** The folders of a backup pod, with scripts in place of etcd's programs that can add faults. */
+final class FakeNode {
+  final Path backups;
+  final Path programs;
+  final Path scratch;
+  final Path kubernetes;
+  private final Path root;
+
+  Instant now = Instant.parse("2026-12-27T09:15:00Z");
+  Pod.Disks disks = _ -> new Pod.Space(50L << 30, 100L << 30);
+  Duration saveLimit = Duration.ofMinutes(1);
+
+  FakeNode(Path root) throws IOException {
+    this.root = root;
+    backups = Files.createDirectories(root.resolve("backups"));
+    programs = Files.createDirectories(root.resolve("programs"));
+    scratch = Files.createDirectories(root.resolve("scratch"));
+    kubernetes = Files.createDirectories(root.resolve("kubernetes"));
+    Files.createDirectories(root.resolve("store"));
+    Files.createDirectories(root.resolve("outbox"));
+    script("etcd", "exec '" + LabPrograms.path("etcd") + "' \"$@\"");
+    script("etcdutl", "exec '" + LabPrograms.path("etcdutl") + "' \"$@\"");
+    onSave("real \"$@\"");
+  }
+
+  /** Replaces {@code etcdctl snapshot save}. The file is $3, and {@code real} is etcdctl. */
+  void onSave(String commands) throws IOException {
+    script(
+        "etcdctl",
+        """
+        real() { '%s' "$@"; }
+        if [ "$1 $2" = "snapshot save" ]; then
+          %s
+        else
+          real "$@"
+        fi
+        """
+            .formatted(LabPrograms.path("etcdctl"), commands));
+  }
+
+  void script(String name, String commands) throws IOException {
+    var file = Files.writeString(programs.resolve(name), "#!/bin/sh\nset -e\n" + commands + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  /** Runs a pod. The next one runs 15 minutes later. */
+  TakeResult take(BackupOrder order) {
+    var folders =
+        new Pod.Folders(
+            backups,
+            "/var/lib/backups",
+            programs,
+            scratch,
+            kubernetes,
+            root.resolve("store"),
+            root.resolve("outbox"));
+    var limits =
+        new Pod.Limits(
+            Duration.ofMillis(200), Duration.ofSeconds(20), saveLimit, Duration.ofMinutes(1));
+    var result =
+        new Take(
+                new Pod(
+                    folders,
+                    List.of(),
+                    limits,
+                    disks,
+                    InstantSource.fixed(now),
+                    System::nanoTime,
+                    _ -> {}),
+                order)
+            .run();
+    now = now.plus(Duration.ofMinutes(15));
+    return result;
+  }
+
+  /** The files of backups, proven or not. */
+  List<String> backupFiles() throws IOException {
+    try (var files = Files.list(backups)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.startsWith("etcd-"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  static BackupOrder order(LiveEtcd etcd) throws IOException {
+    return order(etcd, new BackupOrder.Snapshot("m0", etcd.url(0), etcd.url(0), null));
+  }
+
+  static BackupOrder order(LiveEtcd etcd, BackupOrder.Snapshot snapshot) throws IOException {
+    return new BackupOrder(
+        "main",
+        "cp-1",
+        true,
+        etcd.client().status().clusterId(),
+        etcd.peers(),
+        2,
+        snapshot,
+        false,
+        false);
+  }
+}
