@@ -1,0 +1,99 @@
+package dev.mainstay.operator.backup.offsite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RetentionTest {
+  private static final Instant NOW = Instant.parse("2026-12-27T09:15:00Z");
+
+  @Test
+  void keepsADayOfBackupsAndThenOnePerDay() {
+    // Given
+    var stored =
+        Stream.iterate(NOW, time -> time.minus(Duration.ofMinutes(15)))
+            .limit(40 * 96)
+            .map(time -> new ObjectName(Kind.BACKUP, time, "cp-1", ""))
+            .collect(Collectors.toCollection(HashSet::new));
+
+    // When
+    Retention.expired(stored, Set.of(), NOW).forEach(stored::remove);
+
+    // Then
+    assertThat(stored).hasSize(97 + 29);
+  }
+
+  @Test
+  void deletesToolsThatNoBackupNeeds() {
+    // Given
+    var backup = new ObjectName(Kind.BACKUP, NOW, "cp-1", "");
+    var stored = List.of(tools(-30), tools(-20), tools(-10), backup, tools(1), tools(2), tools(3));
+
+    // When, Then
+    assertThat(Retention.expired(stored, Set.of(), NOW))
+        .containsExactly(tools(-30), tools(-20), tools(2));
+  }
+
+  @Test
+  void whatIsNeededSurvivesAnyHistoryAndAnyClock() {
+    for (int seed = 0; seed < 300; seed++) {
+      // Given
+      var random = new Random(seed);
+      var stored = Stream.generate(() -> any(random)).limit(1 + random.nextInt(80)).toList();
+      var sent = stored.getFirst();
+      var now = NOW.plus(Duration.ofHours(random.nextInt(-1000, 1000)));
+
+      // When
+      var expired = Retention.expired(stored, Set.of(sent), now);
+
+      // Then
+      var kept = stored.stream().filter(name -> !expired.contains(name)).toList();
+      assertThat(kept).as("seed %d", seed).contains(sent);
+      for (var name : expired) {
+        assertThat(mayBeDeleted(name, kept, now)).as("seed %d: %s", seed, name).isTrue();
+      }
+      assertThat(Retention.expired(kept, Set.of(sent), now)).as("seed %d", seed).isEmpty();
+    }
+  }
+
+  private static boolean mayBeDeleted(ObjectName name, List<ObjectName> kept, Instant now) {
+    var backups = kept.stream().filter(ObjectName::isBackup).map(ObjectName::time).toList();
+    var time = name.time();
+    if (name.isBackup()) {
+      var newer = backups.stream().filter(other -> !other.isBefore(time)).toList();
+      var day = time.truncatedTo(ChronoUnit.DAYS);
+      return !newer.isEmpty()
+          && time.isBefore(now.minus(Duration.ofDays(1)))
+          && (time.isBefore(now.minus(Duration.ofDays(30)))
+              || newer.stream().anyMatch(other -> other.truncatedTo(ChronoUnit.DAYS).equals(day)));
+    }
+    // A newer version stays, and for each backup a version stays that is at least as close to it.
+    var versions = kept.stream().filter(name::hasKindAndNodeOf).map(ObjectName::time).toList();
+    return versions.stream().anyMatch(other -> !other.isBefore(time))
+        && backups.stream()
+            .allMatch(
+                backup ->
+                    versions.stream().anyMatch(v -> v.compareTo(time) * v.compareTo(backup) <= 0));
+  }
+
+  private static ObjectName any(Random random) {
+    var kind = List.of(Kind.values()).get(random.nextInt(3));
+    var time = NOW.minus(Duration.ofHours(random.nextInt(1200)));
+    var digest = kind == Kind.BACKUP ? "" : "%016x".formatted(random.nextLong());
+    return new ObjectName(kind, time, "cp-" + random.nextInt(3), digest);
+  }
+
+  private static ObjectName tools(int minutes) {
+    return new ObjectName(Kind.TOOLS, NOW.plusSeconds(60L * minutes), "cp-1", "0".repeat(16));
+  }
+}

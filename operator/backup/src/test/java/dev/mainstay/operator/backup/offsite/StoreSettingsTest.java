@@ -1,0 +1,68 @@
+package dev.mainstay.operator.backup.offsite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.protocol.backup.SendResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoreSettingsTest {
+  private NodeFixture node;
+
+  @BeforeEach
+  void createNode(@TempDir Path folder) throws IOException {
+    node = new NodeFixture(folder);
+    node.useStore("https://127.0.0.1:1", "backups");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "endpoint, '', has no key endpoint",
+    "endpoint, HUSH, endpoint of the off-site Secret is not valid",
+    "endpoint, http://ann:HUSH@127.0.0.1:1, endpoint of the off-site Secret is not valid",
+    "bucket, a/HUSH, only the bucket's name",
+    "region, HUSH HUSH, us-east-1",
+    "prefix, a/../HUSH, without . or ..",
+    "accessKey, HUSH HUSH, without spaces",
+    "secretKey, ' ', has no key secretKey",
+    "ca.crt, '', or the system bundle",
+    "ca.crt, HUSH, PEM"
+  })
+  void badValueIsRefusedAndNotRepeated(String key, String value, String words) throws IOException {
+    // Given
+    node.secret(key, value);
+
+    // When, Then
+    assertThatThrownBy(() -> StoreSettings.read(node.store))
+        .isInstanceOf(BackupException.class)
+        .hasMessageContaining(words)
+        .hasMessageNotContaining("HUSH");
+  }
+
+  @Test
+  void outboxWithoutCompleteFilesNeedsNoSettings() throws IOException {
+    // Given
+    Files.createFile(node.outbox.resolve(".partial"));
+
+    // When, Then
+    assertThat(node.send()).isEqualTo(new SendResult(null, 0, null));
+  }
+
+  @Test
+  void senderReportsBadSettings() throws Exception {
+    // Given
+    node.sealNewBackup(Instant.now(), 100);
+
+    // When, Then
+    assertThat(SenderTest.failure(node.send())).contains("ca.crt");
+  }
+}
