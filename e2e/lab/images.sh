@@ -8,6 +8,8 @@ set -euo pipefail
 
 NODE_IMAGE="mainstay/lab-node:dev"
 PODS_IMAGE="mainstay/lab-pods:dev"
+STORE_IMAGE="mainstay/lab-store:dev"
+BIN="$ROOT/e2e/target/bin"
 mkdir -p "$ROOT/e2e/target/lab"
 work=$(mktemp -d "$ROOT/e2e/target/lab/work.XXXXXX")
 trap 'rm -rf "$work"' EXIT
@@ -72,15 +74,35 @@ save_pods() {
   docker rmi "${names[@]}"
 }
 
-# kubectl and helm for the host: taken out of the node image, so their versions are the cluster's.
-copy_tools() {
-  local id bin="$ROOT/e2e/target/bin"
-  mkdir -p "$bin"
-  id=$(docker create "$NODE_IMAGE")
-  docker cp "$id:/usr/local/bin/kubernetes" "$bin/kubectl" # a link to it has the command's name there
-  docker cp "$id:/usr/local/bin/helm" "$bin/helm"
+# copy_programs IMAGE NAME[:NAME ON THE HOST] ...
+copy_programs() {
+  local id name
+  id=$(docker create "$1")
+  shift
+  for name; do
+    docker cp "$id:/usr/local/bin/${name%:*}" "$BIN/${name#*:}"
+  done
   docker rm "$id" >/dev/null
-  label "$NODE_IMAGE" context >"$bin/.context"
+}
+
+# The label of the node image also changes with the image of the pods.
+tools_context() { echo "$(label "$NODE_IMAGE" context) $(label "$STORE_IMAGE" context)"; }
+
+tools_are_current() {
+  local name
+  for name in kubectl helm etcd etcdctl etcdutl versitygw age age-keygen; do
+    [[ -x $BIN/$name ]] || return 1
+  done
+  [[ $(cat "$BIN/.context" 2>/dev/null || true) == "$(tools_context)" ]]
+}
+
+# Programs for the host: taken out of the images, so their versions are the cluster's.
+copy_tools() {
+  mkdir -p "$BIN"
+  copy_programs "$NODE_IMAGE" kubernetes:kubectl helm # in the image, kubectl is a link to kubernetes
+  copy_programs "$PODS_IMAGE" etcd etcdctl etcdutl
+  copy_programs "$STORE_IMAGE" versitygw age age-keygen
+  tools_context >"$BIN/.context"
 }
 
 if [[ ${1:-} == toolbox ]]; then
@@ -107,6 +129,7 @@ if [[ ${1:-} == etcd-previous ]]; then
   site_files
   build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
   build mainstay/lab-etcd-previous:dev etcd-previous mainstay/lab-go:dev mainstay/lab-pods:dev
+  build mainstay/lab-etcd-previous-tools:dev etcd-previous --target tools mainstay/lab-go:dev
   exit 0
 fi
 
@@ -141,8 +164,7 @@ TIMEOUT=3000 build mainstay/lab-kubernetes:dev kubernetes mainstay/lab-go:dev
 build mainstay/lab-etcd:dev etcd mainstay/lab-go:dev
 build mainstay/lab-prometheus:dev prometheus
 build mainstay/lab-checks:dev checks mainstay/lab-go:dev
+build "$STORE_IMAGE" store mainstay/lab-go:dev
 build mainstay/lab-pods:dev pods mainstay/lab-go:dev mainstay/lab-etcd:dev mainstay/lab-kubernetes:dev
 build "$NODE_IMAGE" node --before save_pods mainstay/lab-pods:dev
-if [[ $(cat "$ROOT/e2e/target/bin/.context" 2>/dev/null || true) != "$(label "$NODE_IMAGE" context)" ]]; then
-  step "copy kubectl and helm to e2e/target/bin" copy_tools
-fi
+tools_are_current || step "copy programs to e2e/target/bin" copy_tools

@@ -2,11 +2,11 @@
 # bash e2e/lab/setup.sh [engine|base|images|toolbox|kube-vip|peers|etcd-previous|browser|helm4|previous|kubernetes VERSION|all]: what the lab needs on this machine. Can be repeated.
 #   engine  a Docker engine: found, or Debian's installed and started (root); else exit 3 with what is missing
 #   base    debian:trixie-slim, the only base image: present, pulled, or made with debootstrap
-#   images  Kubernetes, etcd and Helm from Go modules, the node image, kubectl and helm for the host
+#   images  Kubernetes, etcd and Helm from Go modules, the node image, an S3 server and age; their programs for the host
 #   toolbox the container with JDK 25, for machines that have none (run.sh builds it when needed)
 #   kube-vip  kube-vip from its Go module, for the provider KubeVip
 #   peers   the same, and keepalived with HAProxy as in the kubeadm document (for make bench-failover and bench-idle)
-#   etcd-previous  etcd of the minor version before the nodes', on top of images (for make e2e-all)
+#   etcd-previous  etcd of the minor version before the nodes', on top of images and alone with etcdctl (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
