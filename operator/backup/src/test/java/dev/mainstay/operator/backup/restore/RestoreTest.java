@@ -1,0 +1,146 @@
+package dev.mainstay.operator.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoreTest {
+  @TempDir Path folder;
+
+  @Test
+  void threeNodesComeBackAfterAllLostTheirData() throws Exception {
+    try (var cluster = Cluster.of(folder, 3)) {
+      // Given
+      cluster.startWithBackup();
+      var first = cluster.node(1);
+      long oldRevision = first.revision();
+      cluster.nodes().forEach(cluster::loseData);
+
+      // When
+      cluster.node(2).restore("stop").succeeded();
+      cluster.node(3).restore("stop").succeeded();
+      var output = first.restoreAnswering("shop", "now").succeeded();
+      cluster.node(2).restore("rejoin", "cp-1").succeeded();
+      cluster.node(3).restore("rejoin", first.address()).succeeded();
+
+      // Then
+      assertThat(output).contains("restore rejoin " + first.address(), "on cp-2", "on cp-3");
+      for (var node : cluster.nodes()) {
+        assertThat(node.get("/state")).isEqualTo("backed up");
+        assertThat(cluster.kubelet(node).runs("kube-apiserver")).isTrue();
+      }
+      assertThat(first.etcdctl("member", "list").lines())
+          .hasSize(3)
+          .allMatch(member -> member.contains(", started,") && member.endsWith("false"));
+      assertThat(first.revision()).isGreaterThan(oldRevision + 1_000_000_000);
+      assertThat(first.etcdctlOnce("watch", "/state", "--rev=" + oldRevision).output())
+          .contains("required revision has been compacted");
+      assertThat(cluster.node(3).restore("rejoin", "cp-1").succeeded()).contains("voter");
+    }
+  }
+
+  @Test
+  void storedBackupOfFormat1RestoresOnANewCluster() throws Exception {
+    try (var cluster = Cluster.of(folder, 1)) {
+      // Given
+      var node = cluster.node(1);
+      cluster.addStoredBackup();
+      Files.delete(node.backups().resolve("cluster.info"));
+      cluster.start();
+      node.etcdctl("put", "/state", "new cluster");
+
+      // When
+      var output = node.restore("now", Cluster.BACKUP, "--yes").succeeded();
+
+      // Then
+      assertThat(node.get("/format-1/hello")).isEqualTo("world");
+      assertThat(node.get("/state")).isEmpty();
+      assertThat(output).contains("Warning: the cluster's CA");
+    }
+  }
+
+  @Test
+  void secondRestoreOfTheSameBackupRaisesTheRevisionAgain() throws Exception {
+    try (var cluster = Cluster.of(folder, 1)) {
+      // Given
+      cluster.startWithBackup();
+      var node = cluster.node(1);
+      node.restore("now", "--yes").succeeded();
+      node.etcdctl("put", "/state", "between the restores");
+      long revision = node.revision();
+
+      // When
+      node.restore("now", "--yes").succeeded();
+
+      // Then
+      assertThat(node.revision()).isGreaterThan(revision);
+      assertThat(node.dataFolders()).filteredOn(f -> f.startsWith("member.before-")).hasSize(2);
+    }
+  }
+
+  @Test
+  void restoresOnAnIpv6Address() throws Exception {
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    try (var cluster = new Cluster(folder, List.of("::1"))) {
+      // Given
+      cluster.startWithBackup();
+
+      // When
+      cluster.node(1).restore("now", "--yes").succeeded();
+
+      // Then
+      assertThat(cluster.node(1).get("/state")).isEqualTo("backed up");
+    }
+  }
+
+  @Test
+  void undoAfterStopKeepsTheDataOfAnEarlierRestore() throws Exception {
+    try (var cluster = Cluster.of(folder, 1)) {
+      // Given
+      cluster.startWithBackup();
+      var node = cluster.node(1);
+      node.restore("now", "--yes").succeeded();
+      node.restore("stop").succeeded();
+      assertThat(cluster.kubelet(node).runs("etcd")).isFalse();
+      assertThat(cluster.kubelet(node).runs("kube-apiserver")).isFalse();
+
+      // When
+      node.restore("undo").succeeded();
+      var output = node.restore("undo").succeeded();
+
+      // Then
+      assertThat(node.get("/state")).isEqualTo("backed up");
+
+      // When the user runs the command that the script has printed
+      node.restore("undo", output.strip().replaceAll("(?s).* ", "")).succeeded();
+
+      // Then
+      assertThat(node.get("/state")).isEqualTo("changed later");
+    }
+  }
+
+  @Test
+  void rejoinRefusesAStoppedVoter() throws Exception {
+    try (var cluster = Cluster.of(folder, 3)) {
+      // Given
+      cluster.startWithBackup();
+      var node = cluster.node(2);
+      node.restore("stop").succeeded();
+      var files = node.files();
+
+      // When
+      var output = node.restore("rejoin", "cp-1").refused();
+
+      // Then
+      assertThat(output).contains("restore undo", "member remove");
+      assertThat(node.files()).isEqualTo(files);
+    }
+  }
+}
