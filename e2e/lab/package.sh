@@ -5,5 +5,5 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 cd "$ROOT"
-step "package the operator" bash "$LAB/run.sh" ./mvnw -B -pl operator/controller -am -DskipTests package
+step "package the operator" bash "$LAB/run.sh" ./mvnw -B -pl operator/controller,operator/backup -am -DskipTests package
 step "build Mainstay's image" bash operator/images/build.sh

@@ -84,6 +84,20 @@ etcd:
   # external etcd may name. What is not in this list cannot be used, whoever writes the resource.
   secrets: []
 
+backup:
+  # Lets an EtcdTopology have spec.backup. The operator may then create pods in its namespace, and
+  # read those of kube-system. See docs/backup.md.
+  enabled: false
+  # On every control-plane node, for root only. A disk other than etcd's is better.
+  hostPath: /var/lib/mainstay/etcd
+  # An image of etcd, for an etcd that is no static pod. Otherwise the member's own image is used.
+  image: ""
+  # Secrets of the release's namespace that name an off-site store. What is not in this list cannot be
+  # used, whoever writes the resource.
+  secrets: []
+  # Whether the cluster's CAs, its key for tokens and its encryption configuration go off-site too.
+  keys: true
+
 monitors:
   # PodMonitors of the Prometheus operator, for the metrics of the operator and of the nodes. Off: they
   # need its CRD PodMonitor.

@@ -1,5 +1,5 @@
-# The image of all containers: the operator, the node agent, HAProxy and keepalived. build.sh stages the
-# context: this file, the operator's lib/, two jars, dataplane/, training/ and the host's CA bundle.
+# The image of all containers: the operator, the node agent, the backup pods, HAProxy and keepalived. build.sh
+# stages the context: this file, the operator's lib/, two jars, backup/, dataplane/, training/ and the host's CA bundle.
 
 # Before the first FROM: the training has to run with the options of the image, object layout above all.
 # Heap: what a collector once touched stays resident, and young space is touched whole. So it starts at
@@ -68,11 +68,12 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
  && find /opt/java -name 'classes*.jsa' ! -name classes.jsa -delete \
  && rm -f /opt/java/lib/security/cacerts \
  && dpkg-query -W -f '${Package} ${Version}\n' openjdk-25-jdk-headless >/opt/java/debian-package
-# keepalived's health check, and the renewal of addresses. The check has to be able to fail.
+# keepalived's health check, the renewal of addresses, and the copier of etcd's programs. The check has to be able to fail.
 COPY dataplane/*.[ch] /src/
 RUN for name in mainstay-check mainstay-renew; do \
       gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/$name /src/$name.c /src/lifetime.c || exit; \
     done \
+ && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
 # The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are
@@ -126,6 +127,8 @@ COPY --from=runtime /opt/java /opt/java
 # From where the caches were made, not from the context, which has other time stamps.
 COPY --from=training /app/lib /app/lib
 COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/
+# With a lib/ of its own, which operator and agent do not load.
+COPY backup /app/backup
 # As JDK_JAVA_OPTIONS, so that every option is its own whatever a manifest quotes, and one may be
 # replaced without a new image. The agent's container replaces all of them.
 ARG JVM_OPTIONS

@@ -11,9 +11,9 @@ source "$here/image.sh"
 target=$here/../controller/target
 image=${1:-mainstay/mainstay:dev}
 jar_in() { find "$1" -maxdepth 1 -name 'mainstay-*.jar' ! -name '*-sources.jar' 2>/dev/null | LC_ALL=C sort | tail -n 1 || true; }
-jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target")
-if [[ -z $jar || -z $agent || ! -d $target/lib ]]; then
-  echo "$image not built: a jar is missing. Run ./mvnw -pl operator/controller -am package first." >&2
+jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target") backup=$(jar_in "$here/../backup/target")
+if [[ -z $jar || -z $agent || -z $backup || ! -d $target/lib ]]; then
+  echo "$image not built: a jar is missing. Run ./mvnw -pl operator/controller,operator/backup -am package first." >&2
   exit 1
 fi
 if ! docker image inspect "$base_image" >/dev/null 2>&1; then
@@ -29,6 +29,9 @@ cp -r "$here/dataplane" "$staged/dataplane"
 cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"
 cp "$agent" "$staged/mainstay-agent.jar"
+mkdir "$staged/backup"
+cp -r "$here/../backup/target/lib" "$staged/backup/lib"
+cp "$backup" "$staged/backup/mainstay-backup.jar"
 # What the training is made of; it is compiled in the build and stays out of the image.
 tests=$here/../controller/src/test training=$staged/training/src/test
 mkdir -p "$training/java" "$training/resources"

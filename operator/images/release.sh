@@ -48,9 +48,10 @@ for crd in crds/generated/*.yaml; do
 done >"dist/mainstay-$version-crds.yaml"
 
 echo "list of the Java libraries"
-bash e2e/lab/run.sh ./mvnw -B -ntp -q -pl operator/controller -am -DskipTests package \
+bash e2e/lab/run.sh ./mvnw -B -ntp -q -pl operator/controller,operator/backup -am -DskipTests package \
   org.cyclonedx:cyclonedx-maven-plugin:2.9.3:makeBom -DoutputFormat=json -DoutputName=bom -DincludeTestScope=false </dev/null
 sed "s/[0-9.]*-SNAPSHOT/$version/g" operator/controller/target/bom.json >"dist/mainstay-$version-sbom.json"
+sed "s/[0-9.]*-SNAPSHOT/$version/g" operator/backup/target/bom.json >"dist/mainstay-$version-backup-sbom.json"
 
 printf '%s\n' "$notes" | sed '1{/^$/d}' >dist/RELEASE_NOTES.md
 cat >dist/INSTALL.md <<TEXT

@@ -140,6 +140,9 @@ spec:
         - {name: MAINSTAY_STATE_DIR, value: /var/lib/mainstay}
         - {name: MAINSTAY_ETCD_CERT_DIR, value: /run/mainstay/etcd}
         - {name: MAINSTAY_ETCD_SECRETS_DIR, value: /run/mainstay/etcd-secrets}
+        {{- if (.Values.backup).enabled }}
+        - {name: MAINSTAY_BACKUP, value: {{ include "mainstay.backup" . | quote }}}
+        {{- end }}
         - {name: MAINSTAY_LOG_LEVEL, value: {{ $operator.logLevel }}}
         # glibc's default is eight arenas per core, and their slack counts as RSS. Few threads of a JVM
         # allocate there at the same time.

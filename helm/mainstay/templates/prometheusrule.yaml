@@ -130,6 +130,31 @@ groups:
       summary: etcd {{ "{{ $labels.name }}" }} is slow ({{ "{{ $labels.reason }}" }}).
       description: A slow disk or network makes members lose the leader, and the API server time out. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} names the member.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdslow
+  # The second part is for backups that the chart does not allow, which have no metrics.
+  - alert: MainstayEtcdBackupOverdue
+    expr: time() - max by (topology) (mainstay_etcd_backup_last_success_timestamp_seconds) > 2 * max by (topology) (mainstay_etcd_backup_interval_seconds) or max by (topology) (label_replace(mainstay_condition{type="BackupCurrent",reason="NotAllowed"}, "topology", "$1", "name", "(.*)"))
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: etcd {{ "{{ $labels.topology }}" }} has no recent backup.
+      description: A restore would lose more than two intervals of data. The condition BackupCurrent has the cause.
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupoverdue
+  - alert: MainstayEtcdBackupNotRestorable
+    expr: max by (name) (mainstay_condition{type="BackupRestorable",status="False"}) == 1
+    for: 0m
+    labels: {severity: critical}
+    annotations:
+      summary: The last backup of etcd {{ "{{ $labels.name }}" }} failed its proof.
+      description: It could not be restored, or its data differ. A disk or a member may be damaged. The condition BackupRestorable has the cause.
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupnotrestorable
+  - alert: MainstayEtcdBackupOffsiteFailing
+    expr: max by (name) (mainstay_condition{type="BackupCurrent",reason="OffsiteFailed"}) == 1
+    for: 45m
+    labels: {severity: warning}
+    annotations:
+      summary: The backups of etcd {{ "{{ $labels.name }}" }} do not reach the off-site store.
+      description: Only the control-plane nodes have the newest backups. The condition BackupCurrent has the cause.
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupoffsitefailing
 - name: mainstay-endpoint
   rules:
   - alert: MainstayVirtualIPNotAnswering

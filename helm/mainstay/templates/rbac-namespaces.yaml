@@ -19,6 +19,12 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch, delete]
+{{- if (.Values.backup).enabled }}
+# The short-lived pods that take backups. Whoever may create DaemonSets here gains nothing by it.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [create]
+{{- end }}
 # The token that reading a status takes: this Secret and no other. A name cannot limit create.
 - apiGroups: [""]
   resources: [secrets]
@@ -103,6 +109,12 @@ rules:
   resources: [leases]
   resourceNames: [plndr-cp-lock]
   verbs: [get]
+{{- if (.Values.backup).enabled }}
+# The image of etcd's static pod, whose programs take the backup. Its name depends on the node.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [get]
+{{- end }}
 ---
 # Namespace kube-public: the server that new nodes are told of.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -43,6 +43,10 @@ spec:
       name: Observed
       priority: 0
       type: date
+    - jsonPath: .status.backup.last.time
+      name: Backup
+      priority: 0
+      type: date
     - jsonPath: .status.quorum.learners
       name: Learners
       priority: 1
@@ -63,6 +67,10 @@ spec:
       name: Valid-Until
       priority: 1
       type: string
+    - jsonPath: .status.backup.last.restoreMillis
+      name: Restore-Ms
+      priority: 1
+      type: integer
     - jsonPath: .status.summary
       name: Message
       priority: 1
@@ -85,6 +93,44 @@ spec:
                     - Observe
                     - Recommend
                     type: string
+                type: object
+              backup:
+                description: "Takes backups, and proves each by restoring it: docs/backup.md. The chart's value backup.enabled must be true."
+                properties:
+                  intervalMinutes:
+                    default: 15
+                    description: "Minutes from one backup to the next: the most that is lost."
+                    maximum: 1440.0
+                    minimum: 5.0
+                    type: integer
+                  keep:
+                    default: 8
+                    description: Backups that stay on each control-plane node.
+                    maximum: 100.0
+                    minimum: 2.0
+                    type: integer
+                  offsite:
+                    description: "An encrypted copy outside the cluster. Without it, there is none."
+                    properties:
+                      secretRef:
+                        description: Secret in the operator's namespace with the store and the public keys. The chart's value backup.secrets must name it.
+                        properties:
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - name
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .name
+                          message: write the name of the Secret alone. It has to be in the namespace of the operator.
+                          rule: '!self.name.contains(''/'')'
+                    required:
+                    - secretRef
+                    type: object
                 type: object
               expectations:
                 default:
@@ -164,7 +210,7 @@ spec:
                 - message: spec.external.endpoints must not repeat a url. Remove the second one.
                   rule: "self.endpoints.all(e, self.endpoints.exists_one(f, f.url == e.url))"
               paused:
-                description: "While true no Events are recorded for this resource, for planned work on etcd. Observation, status and metrics go on."
+                description: "While true no Events are recorded for this resource, for planned work on etcd. Observation, backups, status and metrics go on."
                 type: boolean
               probe:
                 default:
@@ -226,6 +272,337 @@ spec:
             default:
               observedGeneration: -1
             properties:
+              backup:
+                description: The backups; only with spec.backup.
+                properties:
+                  comparison:
+                    description: The last comparison of backups from two members.
+                    properties:
+                      agreedTime:
+                        description: When two members last had the same data.
+                        maxLength: 40
+                        type: string
+                      differing:
+                        description: Two members whose data differ; absent if none do.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 2
+                        type: array
+                      hash:
+                        description: Hash of the last backup.
+                        properties:
+                          compactRevision:
+                            description: Revision of the last compaction.
+                            maximum: 9.007199254740991E15
+                            minimum: 0.0
+                            type: integer
+                          etcdVersion:
+                            description: Version of etcd that made the hash.
+                            maxLength: 32
+                            type: string
+                          member:
+                            description: Member that has sent the snapshot.
+                            maxLength: 253
+                            type: string
+                          revision:
+                            description: Newest revision in it.
+                            maximum: 9.007199254740991E15
+                            minimum: 0.0
+                            type: integer
+                          value:
+                            description: The hash.
+                            maximum: 9.007199254740991E15
+                            minimum: 0.0
+                            type: integer
+                        required:
+                        - compactRevision
+                        - etcdVersion
+                        - member
+                        - revision
+                        - value
+                        type: object
+                      time:
+                        description: When a backup was last taken only to compare it.
+                        maxLength: 40
+                        type: string
+                    type: object
+                  failure:
+                    description: Why the last backup failed; absent after a success.
+                    properties:
+                      count:
+                        description: Failures in a row.
+                        maximum: 1000000.0
+                        minimum: 0.0
+                        type: integer
+                      message:
+                        description: "The cause, and what to do."
+                        maxLength: 1024
+                        type: string
+                      reason:
+                        description: Reason of the condition.
+                        maxLength: 64
+                        type: string
+                      time:
+                        description: When its pod was created.
+                        maxLength: 40
+                        type: string
+                    required:
+                    - count
+                    - message
+                    - reason
+                    - time
+                    type: object
+                  folder:
+                    description: "Folder on each control-plane node, with the backups and the script restore."
+                    maxLength: 600
+                    type: string
+                  intervalMinutes:
+                    description: Minutes between two backups.
+                    maximum: 1000000.0
+                    minimum: 0.0
+                    type: integer
+                  last:
+                    description: The newest proven backup.
+                    properties:
+                      bytes:
+                        description: Size of the snapshot.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      keys:
+                        description: Keys in it.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      keysCompared:
+                        description: Keys whose values were compared.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      member:
+                        description: Member that has sent the snapshot.
+                        maxLength: 253
+                        type: string
+                      name:
+                        description: "Name of its files, without the ending."
+                        maxLength: 300
+                        type: string
+                      node:
+                        description: Node that has the files.
+                        maxLength: 253
+                        type: string
+                      proveMillis:
+                        description: Time to compare it with the live cluster.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      restoreMillis:
+                        description: Measured time from the file to the first linearizable read.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      revision:
+                        description: Revision of etcd in it.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      saveMillis:
+                        description: Time to save it.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                      sha256:
+                        description: SHA-256 of the snapshot.
+                        maxLength: 64
+                        type: string
+                      time:
+                        description: When it was taken.
+                        maxLength: 40
+                        type: string
+                    required:
+                    - bytes
+                    - keys
+                    - keysCompared
+                    - member
+                    - name
+                    - node
+                    - proveMillis
+                    - restoreMillis
+                    - revision
+                    - saveMillis
+                    - sha256
+                    - time
+                    type: object
+                  nodes:
+                    description: What each control-plane node has.
+                    items:
+                      properties:
+                        attemptTime:
+                          description: When a backup was last tried there.
+                          maxLength: 40
+                          type: string
+                        checkedTime:
+                          description: When a pod last looked after its folder.
+                          maxLength: 40
+                          type: string
+                        count:
+                          description: Proven backups on it.
+                          maximum: 1000000.0
+                          minimum: 0.0
+                          type: integer
+                        name:
+                          description: Name of the node.
+                          maxLength: 253
+                          type: string
+                        newest:
+                          description: The newest of them.
+                          properties:
+                            bytes:
+                              description: Size of the snapshot.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            keys:
+                              description: Keys in it.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            keysCompared:
+                              description: Keys whose values were compared.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            member:
+                              description: Member that has sent the snapshot.
+                              maxLength: 253
+                              type: string
+                            name:
+                              description: "Name of its files, without the ending."
+                              maxLength: 300
+                              type: string
+                            node:
+                              description: Node that has the files.
+                              maxLength: 253
+                              type: string
+                            proveMillis:
+                              description: Time to compare it with the live cluster.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            restoreMillis:
+                              description: Measured time from the file to the first linearizable read.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            revision:
+                              description: Revision of etcd in it.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            saveMillis:
+                              description: Time to save it.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            sha256:
+                              description: SHA-256 of the snapshot.
+                              maxLength: 64
+                              type: string
+                            time:
+                              description: When it was taken.
+                              maxLength: 40
+                              type: string
+                          required:
+                          - bytes
+                          - keys
+                          - keysCompared
+                          - member
+                          - name
+                          - node
+                          - proveMillis
+                          - restoreMillis
+                          - revision
+                          - saveMillis
+                          - sha256
+                          - time
+                          type: object
+                        problem:
+                          description: Why the script restore may be missing there.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - checkedTime
+                      - count
+                      - name
+                      type: object
+                    maxItems: 64
+                    type: array
+                  offsite:
+                    description: The newest backup in the off-site store.
+                    properties:
+                      name:
+                        description: Name of the backup.
+                        maxLength: 300
+                        type: string
+                      secret:
+                        description: Secret that names the store.
+                        maxLength: 253
+                        type: string
+                      time:
+                        description: When the backup was taken.
+                        maxLength: 40
+                        type: string
+                      uploadMillis:
+                        description: Time to send it and read it back.
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: integer
+                    required:
+                    - name
+                    - secret
+                    - time
+                    - uploadMillis
+                    type: object
+                  offsiteFailure:
+                    description: Why the last upload failed; absent after a success.
+                    properties:
+                      count:
+                        description: Failures in a row.
+                        maximum: 1000000.0
+                        minimum: 0.0
+                        type: integer
+                      message:
+                        description: "The cause, and what to do."
+                        maxLength: 1024
+                        type: string
+                      reason:
+                        description: Reason of the condition.
+                        maxLength: 64
+                        type: string
+                      time:
+                        description: When its pod was created.
+                        maxLength: 40
+                        type: string
+                    required:
+                    - count
+                    - message
+                    - reason
+                    - time
+                    type: object
+                  request:
+                    description: "The last value of the annotation mainstay.dev/backup whose backup has ended, well or not."
+                    maxLength: 253
+                    type: string
+                  runningOn:
+                    description: Node on which a backup is being taken.
+                    maxLength: 253
+                    type: string
+                required:
+                - folder
+                - intervalMinutes
+                - nodes
+                type: object
               clusterID:
                 description: etcd's id of the cluster.
                 pattern: "^[0-9a-f]{16}$"
@@ -614,6 +991,7 @@ spec:
                             - LeaderLast
                             - LeaderSettled
                             - MembershipSettled
+                            - NoBackupRunning
                             - NoCorruption
                             - NoNodeJoining
                             - NoOtherLearner

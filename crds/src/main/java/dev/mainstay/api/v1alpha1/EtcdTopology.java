@@ -41,6 +41,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.probe.time",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
+    name = "Backup",
+    jsonPath = ".status.backup.last.time",
+    type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
     name = "Learners",
     jsonPath = ".status.quorum.learners",
     type = AdditionalPrinterColumn.Type.INTEGER,
@@ -55,6 +59,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(
     name = "Valid-Until",
     jsonPath = ".status.disruption.validUntil",
+    priority = 1)
+@AdditionalPrinterColumn(
+    name = "Restore-Ms",
+    jsonPath = ".status.backup.last.restoreMillis",
+    type = AdditionalPrinterColumn.Type.INTEGER,
     priority = 1)
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.summary", priority = 1)
 public class EtcdTopology extends CustomResource<EtcdTopologySpec, EtcdTopologyStatus> {

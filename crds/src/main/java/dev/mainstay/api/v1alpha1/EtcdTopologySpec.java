@@ -42,8 +42,12 @@ public record EtcdTopologySpec(
         Actions actions,
     @JsonPropertyDescription(
             "While true no Events are recorded for this resource, for planned work on etcd."
-                + " Observation, status and metrics go on.")
-        boolean paused) {
+                + " Observation, backups, status and metrics go on.")
+        boolean paused,
+    @JsonPropertyDescription(
+            "Takes backups, and proves each by restoring it: docs/backup.md. The chart's value"
+                + " backup.enabled must be true.")
+        @Nullable BackupSpec backup) {
 
   public EtcdTopologySpec {
     topology = topology == null ? Topology.Stacked : topology;
@@ -51,6 +55,18 @@ public record EtcdTopologySpec(
     probe = probe == null ? new Probe(0) : probe;
     expectations = expectations == null ? new Expectations(1, null, false, false) : expectations;
     actions = actions == null ? new Actions(ActionMode.Observe) : actions;
+  }
+
+  /** Without backups. */
+  public EtcdTopologySpec(
+      Topology topology,
+      Stacked stacked,
+      @Nullable External external,
+      Probe probe,
+      Expectations expectations,
+      Actions actions,
+      boolean paused) {
+    this(topology, stacked, external, probe, expectations, actions, paused, null);
   }
 
   /** Where etcd's members run. */
@@ -147,9 +163,7 @@ public record EtcdTopologySpec(
         "(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?";
   }
 
-  /**
-   * A Secret in the operator's namespace. The chart's value etcd.secrets lists the allowed ones.
-   */
+  /** A Secret in the operator's namespace. The chart lists the allowed ones. */
   @ValidationRule(
       value = "!self.name.contains('/')",
       fieldPath = ".name",

@@ -69,7 +69,75 @@ public record EtcdTopologyStatus(
     @JsonPropertyDescription(
             "How to get the quorum back. It appears when the quorum is lost, and stays the same until"
                 + " the old cluster has a quorum again, or the new one has as many voters.")
-        @Nullable RecoveryPlan recoveryPlan) {
+        @Nullable RecoveryPlan recoveryPlan,
+    @JsonPropertyDescription("The backups; only with spec.backup.") @Nullable BackupStatus backup) {
+
+  /** Without backups. */
+  public EtcdTopologyStatus(
+      @Nullable Long observedGeneration,
+      @Nullable State state,
+      @Nullable String summary,
+      @Nullable String quorumText,
+      @Nullable String clusterId,
+      @Nullable String etcdVersion,
+      @Nullable QuorumStatus quorum,
+      @Nullable LeaderStatus leader,
+      @Nullable List<MemberStatus> members,
+      @Nullable List<FailureDomain> failureDomains,
+      @Nullable List<OrphanMember> orphanMembers,
+      @Nullable List<String> nodesWithoutMember,
+      @Nullable Disruption disruption,
+      @Nullable Probe probe,
+      @Nullable List<Transition> history,
+      @Nullable List<Condition> conditions,
+      @Nullable List<PlannedAction> plannedActions,
+      @Nullable RecoveryPlan recoveryPlan) {
+    this(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        null);
+  }
+
+  /** Returns a copy with these backups, and with these conditions in place of its own. */
+  public EtcdTopologyStatus withBackup(
+      @Nullable BackupStatus backups, @Nullable List<Condition> allConditions) {
+    return new EtcdTopologyStatus(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        allConditions,
+        plannedActions,
+        recoveryPlan,
+        backups);
+  }
 
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
@@ -92,7 +160,8 @@ public record EtcdTopologyStatus(
         history,
         conditions,
         actions,
-        recovery);
+        recovery,
+        backup);
   }
 
   /**
@@ -118,7 +187,8 @@ public record EtcdTopologyStatus(
         history,
         conditions,
         plannedActions,
-        recoveryPlan);
+        recoveryPlan,
+        backup);
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */

@@ -62,6 +62,7 @@ public record PlannedAction(
     NoCorruption,
     SpaceFreed,
     AskableMember,
-    OneAtATime
+    OneAtATime,
+    NoBackupRunning
   }
 }

@@ -67,6 +67,18 @@ class ChartRbacTest {
             "default: discovery.k8s.io/endpointslices[kubernetes-mainstay] create,patch,delete");
   }
 
+  @Test
+  void backupsAddOnlyRightsOnPods() {
+    // When
+    List<JsonNode> enabled = Chart.render(Map.of("backup.enabled", true));
+
+    // Then
+    assertThat(granted(enabled))
+        .containsAll(ALLOWED)
+        .filteredOn(right -> !ALLOWED.contains(right))
+        .containsExactlyInAnyOrder("mainstay-system: /pods create", "kube-system: /pods get");
+  }
+
   private static List<String> granted(List<JsonNode> objects) {
     return Stream.of("ClusterRole", "Role")
         .flatMap(kind -> Chart.ofKind(objects, kind).stream())

@@ -23,7 +23,12 @@ class ShellScriptsIT {
   static List<String> scripts() throws IOException {
     List<String> scripts = new ArrayList<>();
     for (String folder :
-        List.of("e2e/lab", "e2e/src", "operator/images", "operator/controller/src")) {
+        List.of(
+            "e2e/lab",
+            "e2e/src",
+            "operator/images",
+            "operator/controller/src",
+            "operator/backup/src")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
         files
             .map(file -> ROOT.relativize(file).toString())

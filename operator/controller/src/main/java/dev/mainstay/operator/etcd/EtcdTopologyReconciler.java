@@ -56,14 +56,18 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
+  private static final Duration BACKUP_RUNS = Duration.ofSeconds(1);
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private final EtcdSource source;
+  private final Backups backups;
   private final EventRecorder events;
   private final Clock clock;
 
-  public EtcdTopologyReconciler(EtcdSource source, EventRecorder events, Clock clock) {
+  public EtcdTopologyReconciler(
+      EtcdSource source, Backups backups, EventRecorder events, Clock clock) {
     this.source = source;
+    this.backups = backups;
     this.events = events;
     this.clock = clock;
   }
@@ -97,7 +101,12 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
         && sinceProbe(before).compareTo(KEEP_UNSEEN) < 0) {
       return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(FIRST_ROUNDS);
     }
-    EtcdTopologyStatus now = status(topology, seen, before);
+    Backups.Step step =
+        backups.step(
+            topology,
+            status(topology, seen, before),
+            seen.filter(s -> watched && !source.factory(name).isStale(s)));
+    EtcdTopologyStatus now = step.status();
     boolean news = !sameMeaning(now, before);
     boolean alive = !Objects.equals(probe(now), probe(before));
     boolean write = news || (alive && sinceProbe(before).compareTo(HEARTBEAT) >= 0);
@@ -108,8 +117,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     if (news && !topology.getSpec().paused()) {
       record(topology, before, now);
     }
+    step.afterWrite().run();
     Duration next = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? now : before);
-    return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(next);
+    return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(step.busy() ? BACKUP_RUNS : next);
   }
 
   private EtcdTopologyStatus status(

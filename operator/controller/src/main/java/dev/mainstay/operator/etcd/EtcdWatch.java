@@ -1,5 +1,7 @@
 package dev.mainstay.operator.etcd;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One etcd cluster to watch, with the settings of its resource. It is also kept on disk for a
@@ -34,14 +37,17 @@ import java.util.stream.Stream;
  * @param intervalSeconds from one round of probes to the next, 1 to 30
  * @param recommend whether planned actions are published
  * @param cordoned names of the selected nodes that take no new pods, ascending
+ * @param backup as the leader has last written it; null without backups
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdWatch(
     EtcdTargets targets,
     String secret,
     int intervalSeconds,
     boolean recommend,
     boolean paused,
-    List<String> cordoned) {
+    List<String> cordoned,
+    @Nullable BackupStatus backup) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -82,7 +88,8 @@ public record EtcdWatch(
         spec.probe().intervalSeconds(),
         spec.actions().mode() == ActionMode.Recommend,
         spec.paused(),
-        selected.stream().filter(Node::cordoned).map(Node::name).toList());
+        selected.stream().filter(Node::cordoned).map(Node::name).toList(),
+        topology.getStatus() == null ? null : topology.getStatus().backup());
   }
 
   /**

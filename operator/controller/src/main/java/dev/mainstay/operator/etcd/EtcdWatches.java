@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
+import dev.mainstay.operator.etcd.report.BackupMetrics;
 import dev.mainstay.operator.etcd.report.EtcdMetrics;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.etcd.report.PageReporter;
@@ -187,6 +188,8 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     Running start() {
       metrics.config().commonTags("topology", watch.topology());
       prober.listen(EtcdMetrics.register(metrics, reporter));
+      BackupMetrics backups = new BackupMetrics(metrics);
+      prober.listen(_ -> backups.show(watch.backup()));
       prober.listen(seen -> listeners.forEach(l -> l.accept(seen)));
       prober.listen(
           seen ->
@@ -205,13 +208,14 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
     /** A node has one recovery file. It is that of the oldest resource for a stacked etcd. */
     private void remember(EtcdObservation seen) {
       EtcdTargets targets = targets();
-      Recovery next = recovery.next(targets, seen.view(), pagePort);
+      Recovery next = recovery.next(targets, seen.view(), pagePort, watch.backup());
       recovery = next;
       memory.observed(seen, watch, next);
       Optional<Running> oldest =
           running.values().stream().filter(r -> r.watch.targets().stacked()).findFirst();
       if (oldest.filter(this::equals).isPresent()) {
-        RecoveryFile.of(observer, targets, seen.view(), next).ifPresent(memory::offer);
+        RecoveryFile.of(observer, targets, seen.view(), next, watch.backup())
+            .ifPresent(memory::offer);
       }
     }
 
@@ -225,15 +229,25 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
      */
     private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
       ActionMemory known = actions;
-      return status.withAdvice(
-          watch.recommend() ? ActionPlanner.plan(situation(seen, clock.instant()), known) : null,
-          recovery.published(targets(), seen.view()).orElse(null));
+      return status
+          .withBackup(watch.backup(), status.conditions())
+          .withAdvice(
+              watch.recommend()
+                  ? ActionPlanner.plan(situation(seen, clock.instant()), known)
+                  : null,
+              recovery.published(targets(), seen.view()).orElse(null));
     }
 
     private Situation situation(EtcdObservation seen, Instant at) {
       EtcdWatch now = watch;
       return new Situation(
-          at, seen, targets(), Set.copyOf(now.cordoned()), now.paused(), now.times().hold());
+          at,
+          seen,
+          targets(),
+          Set.copyOf(now.cordoned()),
+          now.paused(),
+          now.times().hold(),
+          now.backup() != null && now.backup().runningOn() != null);
     }
 
     /** Takes over new settings. Returns false if a new prober is needed for them. */

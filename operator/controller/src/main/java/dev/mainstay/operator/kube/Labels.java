@@ -41,6 +41,9 @@ public final class Labels {
   /** Set by users on the resource: virtual IPs that no kube-vip on their node manages. */
   public static final String ADOPT = "mainstay.dev/adopt";
 
+  /** Set by users on an EtcdTopology: each new value asks for a backup. */
+  public static final String BACKUP = "mainstay.dev/backup";
+
   /** On the ConfigMap of the agents: the virtualRouterId from which the ids were given. */
   public static final String FIRST_ROUTER_ID = "mainstay.dev/first-router-id";
 

@@ -10,9 +10,11 @@ import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
+import dev.mainstay.operator.etcd.Backups;
 import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.KubeBackupPods;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.kube.KubeEventRecorder;
@@ -204,7 +206,19 @@ public final class Main {
             json,
             clock,
             System::nanoTime),
-        new EtcdTopologyReconciler(etcd, events, clock),
+        new EtcdTopologyReconciler(
+            etcd,
+            new Backups(
+                settings.backup(),
+                settings.pullSecrets(),
+                new KubeBackupPods(client, settings.namespace()),
+                nodes::all,
+                settings::layout,
+                events,
+                json,
+                clock),
+            events,
+            clock),
         new TokenSecret(client, settings.namespace(), clock),
         new Definitions(client, events, json),
         reconcileMetrics);

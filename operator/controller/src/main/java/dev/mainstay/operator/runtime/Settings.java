@@ -1,6 +1,9 @@
 package dev.mainstay.operator.runtime;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
+import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of this replica, from environment variables that the chart's DaemonSet sets.
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
  * @param etcdCertificates folder with ca.crt, client.crt and client.key
  * @param etcdSecrets folder with one folder for each Secret that the chart names
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
+ * @param backup null unless the chart allows backups
  */
 public record Settings(
     String pod,
@@ -41,7 +46,8 @@ public record Settings(
     Path stateDir,
     Path etcdCertificates,
     Path etcdSecrets,
-    int etcdMetricsPort) {
+    int etcdMetricsPort,
+    @Nullable BackupSettings backup) {
 
   /**
    * Throws IllegalArgumentException with a message that names all missing and malformed variables.
@@ -64,7 +70,8 @@ public record Settings(
             Path.of(env.getOrDefault("MAINSTAY_STATE_DIR", "/var/lib/mainstay")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_CERT_DIR", "/run/mainstay/etcd")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
-            reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381));
+            reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381),
+            reader.backup());
     reader.complain();
     return settings;
   }
@@ -114,6 +121,18 @@ public record Settings(
           .map(String::strip)
           .filter(part -> !part.isEmpty())
           .toList();
+    }
+
+    @Nullable BackupSettings backup() {
+      String name = "MAINSTAY_BACKUP";
+      try {
+        return env.containsKey(name)
+            ? new ObjectMapper().readValue(env.get(name), BackupSettings.class)
+            : null;
+      } catch (JsonProcessingException e) {
+        wrong.append(' ').append(name).append(" is not the JSON of this version;");
+        return null;
+      }
     }
 
     int port(String name, int fallback) {

@@ -23,6 +23,8 @@ public enum ConditionType {
   VERSIONS_SUPPORTED("VersionsSupported"),
   CERTIFICATES_VALID("CertificatesValid"),
   DISRUPTION_ALLOWED("DisruptionAllowed"),
+  BACKUP_CURRENT("BackupCurrent"),
+  BACKUP_RESTORABLE("BackupRestorable"),
   PAUSED("Paused");
 
   private final String text;

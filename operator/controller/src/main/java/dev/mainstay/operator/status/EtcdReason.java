@@ -83,6 +83,23 @@ public enum EtcdReason implements Reason {
   ALARMS_UNKNOWN("AlarmsUnknown"),
   LINKS_UNKNOWN("LinksUnknown"),
   SETTLING("Settling"),
+  // BackupCurrent.
+  SUCCEEDED("Succeeded"),
+  NEVER_RUN("NeverRun"),
+  OVERDUE("Overdue"),
+  POD_NOT_STARTED("PodNotStarted"),
+  DISK_FULL("DiskFull"),
+  SAVE_FAILED("SaveFailed"),
+  OFFSITE_FAILED("OffsiteFailed"),
+  NOT_ALLOWED("NotAllowed"),
+  OWN_SNAPSHOTS("OwnSnapshots"),
+  // BackupRestorable.
+  PROVEN("Proven"),
+  NOT_PROVEN_YET("NotProvenYet"),
+  PROOF_STALE("ProofStale"),
+  RESTORE_FAILED("RestoreFailed"),
+  DATA_DIFFERS("DataDiffers"),
+  MEMBERS_DIFFER("MembersDiffer"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
+import dev.mainstay.operator.etcd.report.BackupLine;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -82,9 +83,15 @@ public record StatusView(
    *
    * @param tolerance how many more members may fail
    * @param spacePlan the way out of a full database; null while none is needed
+   * @param backup the newest backup; null without backups
    */
   public record Etcd(
-      String name, Fact state, String summary, Fact tolerance, @Nullable SpacePlan spacePlan) {}
+      String name,
+      Fact state,
+      String summary,
+      Fact tolerance,
+      @Nullable SpacePlan spacePlan,
+      @Nullable String backup) {}
 
   /** {@code text}: the page for terminals. */
   public static StatusView of(
@@ -240,7 +247,8 @@ public record StatusView(
         tolerance == null
             ? Fact.UNKNOWN
             : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
-        report.spacePlan());
+        report.spacePlan(),
+        status.backup() == null ? null : BackupLine.of(status.backup()));
   }
 
   private static Stream<MemberStatus> members(EtcdTopologyStatus status) {

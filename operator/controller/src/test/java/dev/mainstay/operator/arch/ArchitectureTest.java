@@ -36,6 +36,7 @@ class ArchitectureTest {
     "..operator.etcd.quorum..",
     "..operator.etcd.report..",
     "..operator.etcd.actions..",
+    "..operator.etcd.backup..",
     "..operator.etcd.recovery.."
   };
 

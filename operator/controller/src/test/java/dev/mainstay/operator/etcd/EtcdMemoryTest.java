@@ -70,7 +70,7 @@ class EtcdMemoryTest {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 2);
     TopologyView lost = sim.rounds(20);
-    Recovery recovery = Recovery.NONE.next(watch().targets(), lost, 9430);
+    Recovery recovery = Recovery.NONE.next(watch().targets(), lost, 9430, null);
     EtcdMemory memory = kept();
     memory.observed(observation(lost), watch(), Recovery.NONE);
 

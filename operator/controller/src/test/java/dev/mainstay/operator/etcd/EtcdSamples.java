@@ -86,7 +86,7 @@ public final class EtcdSamples {
   /** Probes an external etcd each second, and expects no fault tolerance of it. */
   public static EtcdWatch watch(String name, List<URI> endpoints, String secret) {
     return new EtcdWatch(
-        targets(name, 2379, List.of(), 0, endpoints, 0), secret, 1, false, false, List.of());
+        targets(name, 2379, List.of(), 0, endpoints, 0), secret, 1, false, false, List.of(), null);
   }
 
   /** Those of a replica on cp-1, which reaches an API server and writes no files. */

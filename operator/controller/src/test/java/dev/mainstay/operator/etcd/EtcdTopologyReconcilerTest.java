@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
@@ -15,6 +16,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -307,7 +309,20 @@ class EtcdTopologyReconcilerTest {
 
     Replica(SimulatedProber prober) {
       this.prober = prober;
-      this.reconciler = new EtcdTopologyReconciler(prober, this, prober.time);
+      this.reconciler =
+          new EtcdTopologyReconciler(
+              prober,
+              new Backups(
+                  null,
+                  List.of(),
+                  new FakeBackupPods(prober.time),
+                  List::of,
+                  () -> Layout.KUBEADM,
+                  this,
+                  new ObjectMapper(),
+                  prober.time),
+              this,
+              prober.time);
     }
 
     void rounds(int count) {

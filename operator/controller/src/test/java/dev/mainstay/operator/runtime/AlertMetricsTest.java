@@ -12,13 +12,17 @@ import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.TestTls;
+import dev.mainstay.operator.etcd.report.BackupMetrics;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -151,6 +155,9 @@ class AlertMetricsTest {
           .until(() -> registry.scrape().contains("mainstay_etcd_member_participating{"));
       new EndpointMetrics(observer, e -> Map.of("cp-1", Instant.EPOCH), Clock.systemUTC(), registry)
           .refresh();
+      MeterRegistry tagged = new CompositeMeterRegistry().add(registry);
+      tagged.config().commonTags("topology", "backed-up");
+      new BackupMetrics(tagged).show(BackupSamples.status("cp-1", Instant.EPOCH));
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of());
       return registry.scrape();
     }

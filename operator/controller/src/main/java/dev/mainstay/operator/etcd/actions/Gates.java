@@ -56,7 +56,7 @@ final class Gates {
           ActionType.MoveLeader,
           List.of(Gate.LeaderSettled, Gate.SuccessorReady),
           ActionType.Defragment,
-          List.of(Gate.ToleranceKept, Gate.LeaderLast));
+          List.of(Gate.ToleranceKept, Gate.LeaderLast, Gate.NoBackupRunning));
 
   private final Situation seen;
   private final ActionMemory memory;
@@ -178,6 +178,10 @@ final class Gates {
               : when(
                   ActionPlanner.executor(seen, remedy).isEmpty(),
                   "no member that takes part can be asked to do it.");
+      case NoBackupRunning ->
+          when(
+              seen.backupRuns(),
+              "a backup is being taken, and the member would answer nobody until that ends.");
       case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
     };
   }

@@ -25,7 +25,8 @@ public record Situation(
     EtcdTargets targets,
     Set<String> cordoned,
     boolean paused,
-    Duration fresh) {
+    Duration fresh,
+    boolean backupRuns) {
   public Situation {
     cordoned = Set.copyOf(cordoned);
   }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.client.Member;
@@ -29,7 +30,8 @@ public record Recovery(
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /** Adds a round. {@code pagePort} is the port of the operator's page on each node. */
-  public Recovery next(EtcdTargets targets, TopologyView view, int pagePort) {
+  public Recovery next(
+      EtcdTargets targets, TopologyView view, int pagePort, @Nullable BackupStatus backups) {
     Assessment seen = view.latest();
     Instant now = view.time();
     if (now == null || seen.findings().isEmpty()) {
@@ -45,7 +47,11 @@ public record Recovery(
     boolean failed = !targets.apiReachable() || (plan != null && apiFailed);
     if (plan == null && view.state() == State.QuorumLost) {
       Roster last = roster.after(seen, now);
-      return new Recovery(last, RecoveryPlanner.plan(targets, view, last, pagePort), null, failed);
+      return new Recovery(
+          last,
+          RecoveryPlanner.plan(targets, view, last, pagePort, NewestBackup.forPlan(backups, now)),
+          null,
+          failed);
     }
     return replaced ? this : new Recovery(roster.after(seen, now), plan, replacedAt, failed);
   }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text that a node keeps on its disk for the day when it boots alone. It is for people, and no
@@ -32,7 +34,11 @@ public record RecoveryFile(Instant date, String body) {
    * for the members, or somebody is following it.
    */
   public static Optional<RecoveryFile> of(
-      String node, EtcdTargets targets, TopologyView view, Recovery recovery) {
+      String node,
+      EtcdTargets targets,
+      TopologyView view,
+      Recovery recovery,
+      @Nullable BackupStatus backups) {
     Instant now = view.time();
     Roster roster = recovery.roster();
     Optional<Peer> own = roster.peers().stream().filter(p -> node.equals(p.node())).findFirst();
@@ -51,6 +57,7 @@ public record RecoveryFile(Instant date, String body) {
             + " of its "
             + roster.voters()
             + " voters run, and no other step is needed.");
+    NewestBackup.forFile(backups).ifPresent(text -> comment(body, text));
     comment(body, "The members of cluster " + Member.hex(roster.clusterId()) + ":");
     for (Peer peer : roster.peers()) {
       body.append("#   ").append(peer.title()).append("  ").append(Peer.printable(peer.urls()));

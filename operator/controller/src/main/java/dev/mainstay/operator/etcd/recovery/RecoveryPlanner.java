@@ -38,7 +38,12 @@ final class RecoveryPlanner {
 
   private RecoveryPlanner() {}
 
-  static RecoveryPlan plan(EtcdTargets targets, TopologyView view, Roster roster, int pagePort) {
+  static RecoveryPlan plan(
+      EtcdTargets targets,
+      TopologyView view,
+      Roster roster,
+      int pagePort,
+      Optional<String> backup) {
     List<Long> answering =
         view.findings().stream()
             .filter(RecoveryPlanner::answers)
@@ -57,6 +62,7 @@ final class RecoveryPlanner {
     // Only nodes have a file with their own steps.
     Optional<Peer> source = targets.stacked() ? named : named.or(() -> usable.stream().max(NEWEST));
     steps.add(choice(targets, view, roster, source));
+    backup.map(Step::of).ifPresent(steps::add);
     source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer)));
     return new RecoveryPlan(
         named.map(p -> Member.hex(p.member().id())).orElse(null),

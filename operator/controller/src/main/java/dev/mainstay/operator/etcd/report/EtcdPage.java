@@ -87,6 +87,9 @@ public final class EtcdPage {
     if (status.disruption() != null) {
       line("SAFE      %s".formatted(status.disruption().message()));
     }
+    if (status.backup() != null) {
+      line("BACKUP    " + BackupLine.of(status.backup()));
+    }
     line("");
   }
 

@@ -206,6 +206,16 @@ class ActionPlannerTest {
   }
 
   @Test
+  void noDefragmentationDuringABackup() {
+    // Given
+    cluster.part(2).space = FRAGMENTED;
+    cluster.backupRuns = true;
+
+    // When, Then
+    assertThat(gates(only(cluster.minutes(20)))).containsExactly(Gate.NoBackupRunning);
+  }
+
+  @Test
   void noDefragmentationWithoutFaultTolerance() {
     // Given
     cluster.part(2).space = FRAGMENTED;

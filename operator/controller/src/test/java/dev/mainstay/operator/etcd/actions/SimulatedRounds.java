@@ -89,6 +89,7 @@ public final class SimulatedRounds {
   public int leader = 1;
   public boolean apiReachable = true;
   public boolean paused;
+  boolean backupRuns;
   public boolean external;
   public boolean metrics = true;
   public Layout layout = Layout.KUBEADM;
@@ -197,7 +198,7 @@ public final class SimulatedRounds {
     if (seen == null) {
       throw new IllegalStateException("no round yet");
     }
-    return new Situation(now.plus(age), seen, targets(), cordoned, paused, fresh);
+    return new Situation(now.plus(age), seen, targets(), cordoned, paused, fresh, backupRuns);
   }
 
   private Answer answer(int i) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
 import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
@@ -47,6 +48,7 @@ final class Replica {
   final List<Machine> machines = new ArrayList<>();
   Layout layout = Layout.KUBEADM;
   boolean external;
+  @Nullable BackupStatus backups;
   String version = "3.6.6";
   List<String> errors = List.of();
   long cluster = 0xC1;
@@ -116,8 +118,8 @@ final class Replica {
       List<Answer> answers = machines.stream().map(this::answer).toList();
       var round = EtcdSamples.round(now, targets.nodes(), targets.apiReachable(), answers);
       view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
-      recovery = recovery.next(targets, view, 9430);
-      file = RecoveryFile.of(machine(1).node, targets, view, recovery).orElse(file);
+      recovery = recovery.next(targets, view, 9430, backups);
+      file = RecoveryFile.of(machine(1).node, targets, view, recovery, backups).orElse(file);
     }
     return this;
   }

@@ -1,0 +1,138 @@
+package dev.mainstay.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the backup pods have reported. The files on the nodes are the truth, and renew it. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record BackupStatus(
+    @Required
+        @Size(max = 600)
+        @JsonPropertyDescription(
+            "Folder on each control-plane node, with the backups and the script restore.")
+        String folder,
+    @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Minutes between two backups.")
+        int intervalMinutes,
+    @JsonPropertyDescription("The newest proven backup.") @Nullable Backup last,
+    @JsonPropertyDescription("The newest backup in the off-site store.") @Nullable Upload offsite,
+    @Required @Size(max = 64) @JsonPropertyDescription("What each control-plane node has.")
+        List<NodeBackups> nodes,
+    @Size(max = 253) @JsonPropertyDescription("Node on which a backup is being taken.")
+        @Nullable String runningOn,
+    @JsonPropertyDescription("Why the last backup failed; absent after a success.")
+        @Nullable Failure failure,
+    @JsonPropertyDescription("Why the last upload failed; absent after a success.")
+        @Nullable Failure offsiteFailure,
+    @JsonPropertyDescription("The last comparison of backups from two members.")
+        @Nullable Comparison comparison,
+    @Size(max = 253)
+        @JsonPropertyDescription(
+            "The last value of the annotation mainstay.dev/backup whose"
+                + " backup has ended, well or not.")
+        @Nullable String request) {
+
+  public BackupStatus {
+    nodes = nodes == null ? List.of() : List.copyOf(nodes);
+  }
+
+  /** A backup that was restored and compared with the live cluster. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Backup(
+      @Required @Size(max = 300) @JsonPropertyDescription("Name of its files, without the ending.")
+          String name,
+      @Required @Size(max = 40) @JsonPropertyDescription("When it was taken.") String time,
+      @Required @Size(max = 253) @JsonPropertyDescription("Node that has the files.") String node,
+      @Required @Size(max = 253) @JsonPropertyDescription("Member that has sent the snapshot.")
+          String member,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Revision of etcd in it.")
+          long revision,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Keys in it.") long keys,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Size of the snapshot.")
+          long bytes,
+      @Required @Size(max = 64) @JsonPropertyDescription("SHA-256 of the snapshot.") String sha256,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Time to save it.")
+          long saveMillis,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Measured time from the file to the first linearizable read.")
+          long restoreMillis,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Time to compare it with the live cluster.")
+          long proveMillis,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Keys whose values were compared.")
+          long keysCompared) {}
+
+  /** A backup that was stored off-site and read back. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Upload(
+      @Required @Size(max = 300) @JsonPropertyDescription("Name of the backup.") String name,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the backup was taken.") String time,
+      @Required @Size(max = 253) @JsonPropertyDescription("Secret that names the store.")
+          String secret,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Time to send it and read it back.")
+          long uploadMillis) {}
+
+  /** The backups on one node. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record NodeBackups(
+      @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String name,
+      @Required @Size(max = 40) @JsonPropertyDescription("When a pod last looked after its folder.")
+          String checkedTime,
+      @Size(max = 40) @JsonPropertyDescription("When a backup was last tried there.")
+          @Nullable String attemptTime,
+      @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Proven backups on it.") int count,
+      @JsonPropertyDescription("The newest of them.") @Nullable Backup newest,
+      @Size(max = 1024) @JsonPropertyDescription("Why the script restore may be missing there.")
+          @Nullable String problem) {}
+
+  /** A step that has failed. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Failure(
+      @Required @Size(max = 40) @JsonPropertyDescription("When its pod was created.") String time,
+      @Required @Size(max = 64) @JsonPropertyDescription("Reason of the condition.") String reason,
+      @Required @Size(max = 1024) @JsonPropertyDescription("The cause, and what to do.")
+          String message,
+      @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Failures in a row.") int count) {}
+
+  /** Compares the hashes of two backups in a row, if they come from different members. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Comparison(
+      @JsonPropertyDescription("Hash of the last backup.") @Nullable Hash hash,
+      @Size(max = 40) @JsonPropertyDescription("When a backup was last taken only to compare it.")
+          @Nullable String time,
+      @Size(max = 2) @JsonPropertyDescription("Two members whose data differ; absent if none do.")
+          @Nullable List<@Size(max = 253) String> differing,
+      @Size(max = 40) @JsonPropertyDescription("When two members last had the same data.")
+          @Nullable String agreedTime) {}
+
+  /** etcd's hash of all keys up to a revision. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Hash(
+      @Required @Size(max = 253) @JsonPropertyDescription("Member that has sent the snapshot.")
+          String member,
+      @Required @Size(max = 32) @JsonPropertyDescription("Version of etcd that made the hash.")
+          String etcdVersion,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Newest revision in it.")
+          long revision,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Revision of the last compaction.")
+          long compactRevision,
+      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("The hash.") long value) {}
+}

@@ -1,0 +1,60 @@
+package dev.mainstay.operator.etcd;
+
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.ServerSideApply;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+
+/** {@link BackupPods} in the operator's namespace. */
+public record KubeBackupPods(KubernetesClient client, String namespace) implements BackupPods {
+  private static final String MIRROR = "kubernetes.io/config.mirror";
+
+  @Override
+  public Optional<Pod> get(String name) {
+    return Optional.ofNullable(client.pods().inNamespace(namespace).withName(name).get());
+  }
+
+  @Override
+  public Optional<String> create(Pod pod) {
+    try {
+      client.pods().inNamespace(namespace).resource(pod).create();
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (ServerSideApply.isConflict(e)) {
+        return Optional.empty();
+      }
+      if (e.getCode() / 100 != 4 || e.getCode() == 429 || e.getStatus() == null) {
+        throw e; // the reconcile is repeated
+      }
+      return Optional.of(String.valueOf(e.getStatus().getMessage()));
+    }
+  }
+
+  @Override
+  public void delete(Pod pod) {
+    client.pods().inNamespace(namespace).resource(pod).withGracePeriod(0).delete();
+  }
+
+  /** Not from the Node's list of images: everybody who may run a pod can put a name there. */
+  @Override
+  public Optional<String> etcdImage(String node) {
+    return Optional.ofNullable(
+            client.pods().inNamespace("kube-system").withName("etcd-" + node).get())
+        .flatMap(pod -> imageOfStaticPod(pod, node));
+  }
+
+  static Optional<String> imageOfStaticPod(Pod pod, String node) {
+    boolean mirror =
+        Labels.annotation(pod, MIRROR) != null
+            && node.equals(pod.getSpec().getNodeName())
+            && pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(o -> o.getKind().equals("Node") && o.getName().equals(node));
+    return pod.getSpec().getContainers().stream()
+        .filter(c -> mirror && c.getName().equals("etcd"))
+        .map(Container::getImage)
+        .findFirst();
+  }
+}

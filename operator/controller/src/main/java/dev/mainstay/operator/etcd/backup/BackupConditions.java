@@ -1,0 +1,159 @@
+package dev.mainstay.operator.etcd.backup;
+
+import dev.mainstay.api.v1alpha1.BackupSpec;
+import dev.mainstay.api.v1alpha1.BackupStatus;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
+import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
+import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The two conditions about backups. A resource without spec.backup has neither. */
+public record BackupConditions(Line current, Line restorable) {
+  private static final Duration GRACE = Duration.ofMinutes(10);
+  private static final Duration PROOF_LASTS = Duration.ofDays(1);
+  private static final List<EtcdReason> OF_THE_PROOF =
+      List.of(EtcdReason.RESTORE_FAILED, EtcdReason.DATA_DIFFERS);
+
+  /** Why Mainstay takes no backups of this etcd at all; empty if it does. */
+  public static Optional<BackupConditions> refusal(
+      EtcdTopologySpec spec, @Nullable BackupSettings settings, Layout layout) {
+    EtcdTopologySpec.External external = spec.external();
+    if (external == null && layout.rancher()) {
+      String program = layout == Layout.K3S ? "k3s" : "rke2";
+      return refused(
+          Truth.UNKNOWN,
+          EtcdReason.OWN_SNAPSHOTS,
+          ("%1$s takes snapshots itself, and Mainstay takes none. See them with: %1$s etcd-snapshot"
+                  + " ls. Set etcd-snapshot-schedule-cron in %2$s. Then remove spec.backup.")
+              .formatted(program, layout.configuration()));
+    }
+    if (settings == null) {
+      return refused(
+          Truth.FALSE,
+          EtcdReason.NOT_ALLOWED,
+          "spec.backup is set, but the chart does not allow backups. Set its value backup.enabled to true.");
+    }
+    if (external != null && !settings.etcdSecrets().contains(external.secretRef().name())) {
+      return refused(
+          Truth.FALSE,
+          EtcdReason.NOT_ALLOWED,
+          "spec.external.secretRef names the Secret %s. Add it to the chart's value etcd.secrets."
+              .formatted(external.secretRef().name()));
+    }
+    return external != null && settings.etcdImage().isEmpty()
+        ? refused(
+            Truth.FALSE,
+            EtcdReason.NOT_ALLOWED,
+            "An external etcd needs an image with its tools. Set the chart's value backup.image to"
+                + " an image of etcd with the members' minor version.")
+        : Optional.empty();
+  }
+
+  private static Optional<BackupConditions> refused(Truth truth, EtcdReason reason, String why) {
+    return Optional.of(
+        new BackupConditions(new Line(truth, reason, why), new Line(Truth.UNKNOWN, reason, why)));
+  }
+
+  /** The messages have no ages, so that they stay the same while nothing happens. */
+  public static BackupConditions of(BackupPlanner plan) {
+    return new BackupConditions(current(plan), restorable(plan.status(), plan.now()));
+  }
+
+  private static Line current(BackupPlanner plan) {
+    BackupStatus status = plan.status();
+    Backup last = status.last();
+    Failure failure = status.failure();
+    String newest = last == null ? "There is no proven backup yet." : describe(last);
+    if (failure != null) {
+      return new Line(Truth.FALSE, reason(failure), failure.message() + " " + newest);
+    }
+    String waiting =
+        plan.obstacle().map(why -> " No backup is taken now, because " + why + ".").orElse("");
+    if (last == null) {
+      return new Line(Truth.UNKNOWN, EtcdReason.NEVER_RUN, newest + waiting);
+    }
+    Duration allowed = Duration.ofMinutes(2L * plan.spec().intervalMinutes()).plus(GRACE);
+    if (Times.passed(last.time(), allowed, plan.now())) {
+      String cause =
+          !waiting.isEmpty()
+              ? waiting
+              : plan.cluster().voterMissing()
+                  ? " While a voter is missing, there is one backup an hour. Bring it back."
+                  : " If no new one follows within minutes, check the clocks of the nodes.";
+      return new Line(Truth.FALSE, EtcdReason.OVERDUE, newest + cause);
+    }
+    return offsiteProblem(plan)
+        .map(why -> new Line(Truth.FALSE, EtcdReason.OFFSITE_FAILED, why + " " + newest))
+        .orElse(new Line(Truth.TRUE, EtcdReason.SUCCEEDED, newest + nodeProblem(status)));
+  }
+
+  private static Optional<String> offsiteProblem(BackupPlanner plan) {
+    BackupSpec.Offsite offsite = plan.spec().offsite();
+    if (offsite != null && plan.settings().store(plan.spec()).isEmpty()) {
+      return Optional.of(
+          "spec.backup.offsite.secretRef names the Secret %s. Add it to the chart's value backup.secrets."
+              .formatted(offsite.secretRef().name()));
+    }
+    return Optional.ofNullable(plan.status().offsiteFailure()).map(Failure::message);
+  }
+
+  private static String nodeProblem(BackupStatus status) {
+    for (NodeBackups node : status.nodes()) {
+      if (node.problem() != null) {
+        return " The last pod on node %s has failed: %s".formatted(node.name(), node.problem());
+      }
+    }
+    return "";
+  }
+
+  private static Line restorable(BackupStatus status, Instant now) {
+    Failure failure = status.failure();
+    if (failure != null && OF_THE_PROOF.contains(reason(failure))) {
+      return new Line(Truth.FALSE, reason(failure), failure.message());
+    }
+    Comparison comparison = status.comparison();
+    if (comparison != null && comparison.differing() != null) {
+      return new Line(
+          Truth.FALSE,
+          EtcdReason.MEMBERS_DIFFER,
+          "The members %s had different data at the same revision, so one may be corrupt. Copy the older backups away, and see docs/alerts.md#mainstayetcdcorrupt."
+              .formatted(String.join(" and ", comparison.differing())));
+    }
+    Backup last = status.last();
+    if (last == null) {
+      return new Line(Truth.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No backup was restored yet.");
+    }
+    String proof =
+        "%s was restored in %d ms. It has the %d keys of the live cluster, and the %d values that were compared are the same."
+            .formatted(last.name(), last.restoreMillis(), last.keys(), last.keysCompared());
+    return Times.passed(last.time(), PROOF_LASTS.plus(GRACE), now)
+        ? new Line(
+            Truth.UNKNOWN,
+            EtcdReason.PROOF_STALE,
+            "No backup was proven for a day. See BackupCurrent.")
+        : new Line(Truth.TRUE, EtcdReason.PROVEN, proof);
+  }
+
+  private static String describe(Backup last) {
+    return "The newest proven backup is from %s, on node %s.".formatted(last.time(), last.node());
+  }
+
+  /** The reason of a failure in the status. */
+  public static EtcdReason reason(Failure failure) {
+    return Stream.of(EtcdReason.values())
+        .filter(r -> r.text().equals(failure.reason()))
+        .findFirst()
+        .orElse(EtcdReason.SAVE_FAILED);
+  }
+}

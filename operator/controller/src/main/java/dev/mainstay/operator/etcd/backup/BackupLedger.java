@@ -1,0 +1,188 @@
+package dev.mainstay.operator.etcd.backup;
+
+import dev.mainstay.api.v1alpha1.BackupSpec;
+import dev.mainstay.api.v1alpha1.BackupStatus;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
+import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
+import dev.mainstay.api.v1alpha1.BackupStatus.Hash;
+import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
+import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
+import dev.mainstay.operator.etcd.backup.Outcome.Problem;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.KeyHash;
+import dev.mainstay.operator.protocol.backup.SendResult;
+import dev.mainstay.operator.protocol.backup.TakeResult;
+import dev.mainstay.operator.status.Excerpt;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the outcome of a pod into the status. Writing it twice changes nothing. */
+public final class BackupLedger {
+  private BackupLedger() {}
+
+  /** The status before the first pod. */
+  public static BackupStatus empty(String folder) {
+    return new BackupStatus(folder, 0, null, null, List.of(), null, null, null, null, null);
+  }
+
+  /**
+   * Follows the spec and the cluster: what is known of a node that has left, or of another store,
+   * is dropped.
+   *
+   * @param nodes empty if they are not known now
+   * @param secret of the off-site store; null if there is none
+   */
+  public static BackupStatus current(
+      BackupStatus status,
+      BackupSpec spec,
+      List<String> nodes,
+      @Nullable String secret,
+      @Nullable String runningOn,
+      Instant now) {
+    List<NodeBackups> kept =
+        status.nodes().stream().filter(n -> nodes.isEmpty() || nodes.contains(n.name())).toList();
+    Upload sent = status.offsite();
+    return new BackupStatus(
+        status.folder(),
+        spec.intervalMinutes(),
+        newest(kept, now),
+        sent != null && sent.secret().equals(secret) ? sent : null,
+        kept,
+        runningOn,
+        status.failure(),
+        secret == null ? null : status.offsiteFailure(),
+        status.comparison(),
+        status.request());
+  }
+
+  public static BackupStatus after(BackupStatus status, Outcome outcome, Instant now) {
+    Task task = outcome.task();
+    List<NodeBackups> nodes =
+        Stream.concat(
+                status.nodes().stream().filter(n -> !n.name().equals(task.node())),
+                Stream.of(node(status, outcome)))
+            .sorted(Comparator.comparing(NodeBackups::name))
+            .toList();
+    // After a failed backup, the pod sends an older one, or none. That says little about the store.
+    boolean sends = task.secret() != null && (!task.takesBackup() || outcome.local() == null);
+    return new BackupStatus(
+        status.folder(),
+        status.intervalMinutes(),
+        newest(nodes, now),
+        sends ? upload(outcome).orElse(status.offsite()) : status.offsite(),
+        nodes,
+        null,
+        task.takesBackup() ? failure(status.failure(), outcome.local(), outcome) : status.failure(),
+        sends
+            ? failure(status.offsiteFailure(), outcome.offsite(), outcome)
+            : status.offsiteFailure(),
+        comparison(status.comparison(), outcome),
+        task.request() == null ? status.request() : task.request());
+  }
+
+  private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {
+    return nodes.stream()
+        .flatMap(n -> Stream.ofNullable(n.newest()))
+        .max(Comparator.comparing(b -> Times.past(b.time(), now)))
+        .orElse(null);
+  }
+
+  private static NodeBackups node(BackupStatus status, Outcome outcome) {
+    Task task = outcome.task();
+    NodeBackups before =
+        status.nodes().stream()
+            .filter(n -> n.name().equals(task.node()))
+            .findFirst()
+            .orElse(new NodeBackups(task.node(), outcome.time(), null, 0, null, null));
+    TakeResult taken = outcome.taken();
+    Problem problem = outcome.local();
+    // A pod that has failed may not have seen the folder.
+    boolean listed = taken != null && (problem == null || taken.newest() != null);
+    return new NodeBackups(
+        task.node(),
+        outcome.time(),
+        task.takesBackup() ? outcome.time() : before.attemptTime(),
+        taken != null && listed ? taken.count() : before.count(),
+        listed ? proven(outcome).orElse(null) : before.newest(),
+        problem == null ? null : Excerpt.cut(problem.message(), 1024));
+  }
+
+  private static Optional<Backup> proven(Outcome outcome) {
+    return Optional.ofNullable(outcome.taken())
+        .map(TakeResult::newest)
+        .map(
+            b ->
+                new Backup(
+                    Excerpt.cut(b.name(), 300),
+                    b.time(),
+                    outcome.task().node(),
+                    Excerpt.cut(b.member(), 253),
+                    b.revision(),
+                    b.keys(),
+                    b.bytes(),
+                    b.sha256(),
+                    b.saveMillis(),
+                    b.restoreMillis(),
+                    b.proveMillis(),
+                    b.keysCompared()));
+  }
+
+  private static Optional<Upload> upload(Outcome outcome) {
+    SendResult sent = outcome.sent();
+    String secret = outcome.task().secret();
+    return sent == null || secret == null
+        ? Optional.empty()
+        : proven(outcome)
+            .filter(b -> b.name().equals(sent.backup()))
+            .map(b -> new Upload(b.name(), b.time(), secret, sent.millis()));
+  }
+
+  private static @Nullable Failure failure(
+      @Nullable Failure before, @Nullable Problem problem, Outcome outcome) {
+    if (problem == null) {
+      return null;
+    }
+    int count =
+        before == null ? 1 : before.count() + (before.time().equals(outcome.time()) ? 0 : 1);
+    String message = "On node %s: %s".formatted(outcome.task().node(), problem.message());
+    return new Failure(
+        outcome.time(),
+        problem.reason().text(),
+        Excerpt.cut(message, 1024),
+        Math.min(count, 1_000_000));
+  }
+
+  private static @Nullable Comparison comparison(@Nullable Comparison before, Outcome outcome) {
+    BackupOrder.Snapshot snapshot = outcome.task().order().snapshot();
+    TakeResult taken = outcome.taken();
+    KeyHash hash = taken == null ? null : taken.hash();
+    if (snapshot == null || taken == null || hash == null) {
+      return before;
+    }
+    Comparison old = before == null ? new Comparison(null, null, null, null) : before;
+    var own =
+        new Hash(
+            snapshot.member(),
+            Excerpt.cut(hash.etcdVersion(), 32),
+            hash.revision(),
+            hash.compactRevision(),
+            hash.hash());
+    Hash other = old.hash();
+    if (own.equals(other)) {
+      return before;
+    }
+    String time = outcome.task().comparing() ? outcome.time() : old.time();
+    Boolean agree = taken.membersAgree();
+    if (agree == null || other == null) {
+      return new Comparison(own, time, old.differing(), old.agreedTime());
+    }
+    return agree
+        ? new Comparison(own, time, null, outcome.time())
+        : new Comparison(own, time, List.of(other.member(), own.member()), null);
+  }
+}

@@ -1,0 +1,220 @@
+package dev.mainstay.operator.etcd.backup;
+
+import dev.mainstay.api.v1alpha1.BackupSpec;
+import dev.mainstay.api.v1alpha1.BackupStatus;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
+import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
+import dev.mainstay.api.v1alpha1.BackupStatus.Hash;
+import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
+import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.KeyHash;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next pod. One runs at a time: a backup that is due, else an upload that is missing,
+ * else a look at a node whose script and tools were not checked within the interval.
+ *
+ * @param request value of the annotation that asks for a backup; null if there is none
+ */
+public record BackupPlanner(
+    String topology,
+    boolean stacked,
+    BackupSpec spec,
+    BackupSettings settings,
+    BackupStatus status,
+    @Nullable String request,
+    ClusterState cluster,
+    Instant now) {
+
+  /** Between the starts of two backups, however often the annotation changes. */
+  private static final Duration LEAST_GAP = Duration.ofSeconds(15);
+
+  /** With a voter missing, a busy follower delays every write. */
+  static final Duration WITH_VOTER_MISSING = Duration.ofHours(1);
+
+  private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
+  private static final Duration POD_START = Duration.ofSeconds(30);
+  private static final Duration BETWEEN_COMPARISONS = Duration.ofDays(1);
+
+  public Optional<Task> next() {
+    return cluster.clusterId().isEmpty()
+        ? Optional.empty()
+        : backup().or(this::upload).or(this::visit);
+  }
+
+  /** Why no backup can be taken now; empty if one can. */
+  public Optional<String> obstacle() {
+    return Optional.ofNullable(cluster.obstacle())
+        .or(
+            () ->
+                source().isPresent()
+                    ? Optional.empty()
+                    : Optional.of("no healthy member has a ready node for the pod"));
+  }
+
+  /** Whether the annotation has a value that was not answered yet. */
+  public boolean requested() {
+    return request != null && !request.equals(status.request());
+  }
+
+  private Optional<Task> backup() {
+    boolean wanted = due() || (requested() && sinceAttempt(LEAST_GAP));
+    if (cluster.obstacle() != null || !(wanted || comparisonDue())) {
+      return Optional.empty();
+    }
+    return source().flatMap(source -> node(source).map(node -> backup(source, node, !wanted)));
+  }
+
+  private Task backup(Source source, String node, boolean comparing) {
+    Source witness =
+        cluster.sources().stream().filter(s -> !s.equals(source)).findFirst().orElse(source);
+    KeyHash before =
+        hash()
+            .filter(h -> !h.member().equals(source.member()))
+            .map(h -> new KeyHash(h.etcdVersion(), h.revision(), h.compactRevision(), h.value()))
+            .orElse(null);
+    var snapshot = new BackupOrder.Snapshot(source.member(), source.url(), witness.url(), before);
+    String secret = settings.store(spec).orElse(null);
+    return new Task(
+        order(node, snapshot, secret != null), secret, request, comparing, source.databaseBytes());
+  }
+
+  private boolean due() {
+    Backup last = status.last();
+    Failure failure = status.failure();
+    if (failure != null) {
+      return sinceAttempt(retry(failure.count()));
+    }
+    if (last == null) {
+      return sinceAttempt(FIRST_RETRY);
+    }
+    Duration interval =
+        cluster.voterMissing() && interval().compareTo(WITH_VOTER_MISSING) < 0
+            ? WITH_VOTER_MISSING
+            : interval();
+    // The next backup must be proven, not only begun, when the interval ends.
+    Duration lead =
+        POD_START.plusMillis(last.saveMillis() + last.restoreMillis() + last.proveMillis());
+    Duration wait = interval.minus(shorter(lead, interval.dividedBy(2)));
+    // The newest backup may be an old one, if the disk with a newer one is lost.
+    return sinceAttempt(wait)
+        || (Times.passed(last.time(), interval, now)
+            && sinceAttempt(FIRST_RETRY)
+            && !Times.past(last.time(), now).equals(Instant.EPOCH));
+  }
+
+  /** Hashes can be compared only without a compaction in between, and one comes every 5 minutes. */
+  private boolean comparisonDue() {
+    Comparison comparison = status.comparison();
+    return comparison != null
+        && status.failure() == null
+        && !cluster.voterMissing()
+        && !sinceAttempt(FIRST_RETRY.multipliedBy(2))
+        && Times.passed(comparison.time(), BETWEEN_COMPARISONS, now)
+        && Times.passed(comparison.agreedTime(), BETWEEN_COMPARISONS, now)
+        && source().flatMap(s -> hash().filter(h -> !h.member().equals(s.member()))).isPresent();
+  }
+
+  /** The leader only if no follower can. The others take turns, so that the copies spread. */
+  private Optional<Source> source() {
+    String used = hash().map(Hash::member).orElse("");
+    return cluster.sources().stream()
+        .filter(source -> node(source).isPresent())
+        .min(
+            Comparator.comparing(Source::leader)
+                .thenComparing(Source::slow)
+                .thenComparing(source -> attempt(node(source).orElseThrow()))
+                // After a failure of an external member, the next try asks another one.
+                .thenComparing(source -> source.member().equals(used) != oddFailures()));
+  }
+
+  private boolean oddFailures() {
+    Failure failure = status.failure();
+    return failure != null && failure.count() % 2 == 1;
+  }
+
+  private Optional<String> node(Source source) {
+    return cluster.ready().stream()
+        .filter(node -> !stacked || node.equals(source.node()))
+        .min(Comparator.comparing(this::attempt));
+  }
+
+  private Optional<Task> upload() {
+    Backup last = status.last();
+    Upload sent = status.offsite();
+    Failure failure = status.offsiteFailure();
+    if (last == null || !cluster.ready().contains(last.node())) {
+      return Optional.empty();
+    }
+    boolean due =
+        failure == null
+            ? sent == null || !sent.name().equals(last.name())
+            : Times.passed(failure.time(), retry(failure.count()), now);
+    return settings
+        .store(spec)
+        .filter(_ -> due)
+        .map(secret -> new Task(order(last.node(), null, true), secret, null, false, last.bytes()));
+  }
+
+  private Optional<Task> visit() {
+    return cluster.ready().stream()
+        .filter(
+            node ->
+                known(node)
+                    .filter(n -> !Times.passed(n.checkedTime(), betweenVisits(n), now))
+                    .isEmpty())
+        .findFirst()
+        .map(node -> new Task(order(node, null, false), null, null, false, 0));
+  }
+
+  private Duration betweenVisits(NodeBackups node) {
+    return node.problem() == null ? interval() : shorter(interval(), FIRST_RETRY.multipliedBy(5));
+  }
+
+  private BackupOrder order(String node, BackupOrder.@Nullable Snapshot snapshot, boolean offsite) {
+    return new BackupOrder(
+        topology,
+        node,
+        stacked,
+        cluster.clusterId(),
+        cluster.members(),
+        spec.keep(),
+        snapshot,
+        offsite,
+        settings.keys());
+  }
+
+  private Optional<Hash> hash() {
+    return Optional.ofNullable(status.comparison()).map(Comparison::hash);
+  }
+
+  private Optional<NodeBackups> known(String node) {
+    return status.nodes().stream().filter(n -> n.name().equals(node)).findFirst();
+  }
+
+  private Instant attempt(String node) {
+    return Times.past(known(node).map(NodeBackups::attemptTime).orElse(null), now);
+  }
+
+  private boolean sinceAttempt(Duration time) {
+    return status.nodes().stream().allMatch(n -> Times.passed(n.attemptTime(), time, now));
+  }
+
+  private Duration retry(int failures) {
+    return shorter(interval(), FIRST_RETRY.multipliedBy(1L << Math.clamp(failures - 1, 0, 10)));
+  }
+
+  private Duration interval() {
+    return Duration.ofMinutes(spec.intervalMinutes());
+  }
+
+  private static Duration shorter(Duration a, Duration b) {
+    return a.compareTo(b) < 0 ? a : b;
+  }
+}

@@ -1,0 +1,46 @@
+package dev.mainstay.operator.etcd.backup;
+
+import dev.mainstay.api.v1alpha1.BackupSpec;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the chart allows. A resource can choose among its Secrets, but names no path and no image.
+ *
+ * @param image Mainstay's own
+ * @param etcdImage for nodes without a static pod of etcd; empty if the chart names none
+ * @param secrets that name an off-site store
+ * @param keys whether the cluster's keys go off-site too
+ * @param etcdSecrets with credentials for an external etcd
+ * @param certificates of a stacked etcd, on the nodes
+ */
+public record BackupSettings(
+    String image,
+    String etcdImage,
+    String hostPath,
+    List<String> secrets,
+    boolean keys,
+    List<String> etcdSecrets,
+    Certificates certificates) {
+
+  private static final int USUAL_PORT = 2379;
+
+  /** The names may contain $(NODE_NAME). {@code anyOwner}: whether DAC_OVERRIDE is allowed. */
+  public record Certificates(
+      String hostPath, String ca, String certificate, String key, boolean anyOwner) {}
+
+  /** Each etcd has a folder of its own, because a folder keeps only its newest backups. */
+  public String folder(String topology, EtcdTopologySpec spec) {
+    return spec.external() == null && spec.stacked().clientPort() == USUAL_PORT
+        ? hostPath
+        : hostPath + "/other/" + topology;
+  }
+
+  /** The Secret of the off-site store; empty if there is none, or the chart does not allow it. */
+  public Optional<String> store(BackupSpec spec) {
+    return Optional.ofNullable(spec.offsite())
+        .map(o -> o.secretRef().name())
+        .filter(secrets::contains);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.mainstay.operator.etcd.backup;
+
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.quorum.Alarm;
+import dev.mainstay.operator.etcd.quorum.Assessment;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the choice of the next backup pod depends on, besides the resource.
+ *
+ * @param clusterId empty while it is not known
+ * @param nodes all that should have the restore script
+ * @param ready those of them on which a pod can start
+ * @param obstacle why no backup may be taken now; null if one may
+ * @param voterMissing whether every remaining voter is needed for each write, or may be soon
+ */
+public record ClusterState(
+    String clusterId,
+    List<BackupOrder.Peer> members,
+    List<String> nodes,
+    List<String> ready,
+    List<Source> sources,
+    @Nullable String obstacle,
+    boolean voterMissing) {
+
+  /** Without a current observation of etcd. */
+  public static final ClusterState UNKNOWN =
+      new ClusterState(
+          "", List.of(), List.of(), List.of(), List.of(), "etcd is not observed", false);
+
+  /** {@code all}: the Nodes of the cluster; asked only for an external etcd. */
+  public static ClusterState of(
+      EtcdTopologySpec spec, EtcdObservation seen, Supplier<List<Node>> all) {
+    Assessment latest = seen.view().latest();
+    Map<String, Boolean> nodes = new TreeMap<>();
+    if (spec.external() == null) {
+      latest.nodes().forEach(node -> nodes.put(node.name(), node.ready()));
+    } else {
+      all.get().stream()
+          .filter(n -> n.matches(Map.of()))
+          .forEach(n -> nodes.put(n.name(), n.ready()));
+    }
+    List<String> names = nodes.keySet().stream().limit(64).toList(); // the limit of the status
+    long id = latest.membership().clusterId();
+    return new ClusterState(
+        id == 0 ? "" : Member.hex(id),
+        latest.membership().members().stream()
+            .filter(m -> m.started() && !m.peerUrls().isEmpty())
+            .map(m -> new BackupOrder.Peer(m.name(), m.peerUrls().getFirst()))
+            .toList(),
+        names,
+        names.stream().filter(name -> nodes.getOrDefault(name, false)).toList(),
+        Source.of(spec, seen),
+        obstacle(latest),
+        latest.participating() < latest.membership().voters());
+  }
+
+  private static @Nullable String obstacle(Assessment latest) {
+    if (!latest.quorate()) {
+      return "no quorum of etcd is proven";
+    }
+    if (latest.clusterIds().size() > 1 || latest.membership().differing()) {
+      return "the members do not agree on who belongs to the cluster";
+    }
+    // New backups would push out the last ones with good data.
+    return latest.alarmed(Alarm.Kind.CORRUPT) ? "etcd reports corrupt data" : null;
+  }
+}
