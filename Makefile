@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images push push-chart bundle release test e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -57,6 +57,9 @@ bench-throughput: ## what HAProxy in the path costs, and what it carries; about 
 
 bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soak; about 35 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.EtcdBenchMain $(ARGS)
+
+bench-backup: ## 30 proven backups and a restore of all three members, with 100 MB and with 1 GB; about 25 minutes (ARGS=5 for fewer backups)
+	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")
 	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)

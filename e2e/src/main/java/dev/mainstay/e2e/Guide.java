@@ -66,10 +66,23 @@ public final class Guide {
     return nodes.stream().map(node -> run(block, node)).collect(Collectors.joining());
   }
 
+  /** Returns the commands of the block whose first line is this comment. */
+  public String block(String comment) {
+    return blocks.stream()
+        .filter(block -> block.startsWith("# " + comment + "\n"))
+        .findFirst()
+        .orElseThrow(() -> new LabException("the page has no block \"" + comment + "\""));
+  }
+
   /** Runs a block on this node only. */
   public String run(int block, LabNode node) {
+    return run(blocks.get(block), node);
+  }
+
+  /** Runs commands as a block is run. */
+  public String run(String commands, LabNode node) {
     return cluster
-        .exec(node, LIMIT, "bash", "-euo", "pipefail", "-c", blocks.get(block))
-        .orThrow("block %d on %s: %s".formatted(block, node.name(), blocks.get(block)));
+        .exec(node, LIMIT, "bash", "-euo", "pipefail", "-c", commands)
+        .orThrow("on %s: %s".formatted(node.name(), commands));
   }
 }

@@ -23,6 +23,11 @@ public final class NewCluster {
     return new NewCluster(machines.withoutKubernetes().start());
   }
 
+  /** For machines that run already. */
+  public static NewCluster on(KubeadmCluster machines) {
+    return new NewCluster(machines);
+  }
+
   public KubeadmCluster cluster() {
     return cluster;
   }

@@ -45,7 +45,7 @@ class ConditionsE2E {
             "a new time", LIMIT, Duration.ofSeconds(2), this::time, t -> !t.equals(before));
 
     // Then
-    assertThat(mainstay.tables().lines().filter(line -> line.endsWith("OBSERVED")))
+    assertThat(mainstay.tables().lines().filter(line -> line.contains(" OBSERVED")))
         .as(mainstay.tables())
         .hasSize(2);
     assertThat(mainstay.replicas().page(mainstay.holder(), "/metrics"))

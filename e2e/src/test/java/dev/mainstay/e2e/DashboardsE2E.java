@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +33,18 @@ class DashboardsE2E {
   /** Named ports of the pods. Prometheus' own discovery needs access to the cluster. */
   private static final Map<String, Integer> PORTS = Map.of("http", 9430, "status", 9444);
 
+  /** Later tests expect a cluster without backups. */
+  @AfterEach
+  void removeCluster() {
+    SharedCluster.remove();
+  }
+
   @Test
   void everyQueryOfTheDashboardsReturnsData() throws IOException {
     // Given
     Mainstay mainstay = SharedCluster.settled();
     KubeadmCluster cluster = mainstay.cluster();
+    new BackupGuide(mainstay).turnOn();
     List<JsonNode> objects = Chart.render(ON);
     try (Prometheus prometheus =
         cluster.prometheus(cluster.virtualIp(6), configuration(cluster, objects))) {

@@ -1,7 +1,9 @@
 package dev.mainstay.e2e.demo;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
@@ -65,6 +67,12 @@ public final class DemoMain {
     // The first node already has the address and keeps it.
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
+    step("Turning backups on, as docs/backup.md says");
+    new BackupGuide(mainstay).turnOn();
+    print(
+        Conditions.find(mainstay.etcd().path("status"), "BackupRestorable")
+            .path("message")
+            .asText());
     mainstay.awaitSafe(LONG);
     step("Both are ready: kubectl get cpep,etcdtopo");
     print(mainstay.tables());

@@ -245,6 +245,24 @@ public final class KubeadmCluster {
     new NodeSetup(name, subnet, apiPort).refresh(nodes);
   }
 
+  /**
+   * Destroys all machines with their disks. Returns as many new ones without Kubernetes, which have
+   * other names and addresses.
+   */
+  public KubeadmCluster onNewMachines(List<String> images) {
+    Parallel.each(nodes, node -> LabDocker.remove(node.containerId()));
+    var setup = new NodeSetup(name, subnet, apiPort);
+    List<LabNode> fresh =
+        Parallel.map(
+            nodes,
+            old ->
+                setup.create(
+                    ClusterBuilder.controlPlaneNode(subnet, old.index() + nodes.size()), kept));
+    setup.boot(fresh, fresh);
+    Images.load(images, fresh);
+    return new KubeadmCluster(name, subnet, apiPort, kept, fresh);
+  }
+
   /** Resets a running control-plane node and lets it join again without its old data. */
   public void rejoin(LabNode node) {
     NodeSetup.reset(node);

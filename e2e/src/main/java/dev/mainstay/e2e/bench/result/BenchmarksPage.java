@@ -44,7 +44,8 @@ public final class BenchmarksPage {
                 throughput
                     .map(ThroughputSection::of)
                     .orElseGet(() -> section(before, ThroughputSection.HEADING)),
-                idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle))
+                idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle),
+                section(before, BackupSection.HEADING))
             .filter(section -> !section.isEmpty())
             .toList();
     return HEAD
@@ -52,7 +53,7 @@ public final class BenchmarksPage {
   }
 
   /** Returns the section with this heading, or an empty text. */
-  private static String section(String page, String heading) {
+  static String section(String page, String heading) {
     int start = page.indexOf("\n" + heading + "\n") + 1;
     int next = page.indexOf("\n## ", start);
     return start == 0 ? "" : page.substring(start, next < 0 ? page.length() : next);

@@ -1,0 +1,126 @@
+package dev.mainstay.e2e;
+
+import dev.mainstay.api.v1alpha1.BackupStatus;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Store;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Backups and restores in a lab cluster, with the commands of {@code docs/backup.md}. */
+public final class BackupGuide {
+  /** What a person types when the script asks for the cluster's name. */
+  private static final String ANSWER = "exec <<<lab\n";
+
+  private static final Duration LIMIT = Duration.ofMinutes(8);
+
+  private final Mainstay mainstay;
+  private final KubeadmCluster cluster;
+  private final Guide guide;
+
+  public BackupGuide(Mainstay mainstay) {
+    this.mainstay = mainstay;
+    this.cluster = mainstay.cluster();
+    this.guide = new Guide("backup.md", cluster);
+  }
+
+  /** Turns backups on, and waits until every node has the script. */
+  public void turnOn() {
+    var _ = guide.run(guide.block("Turn backups on"), withChart());
+    awaitIdle();
+  }
+
+  /** Names the store, waits for the first copy there, and returns the private key. */
+  public String addStore(Store store) {
+    LabNode node = withChart();
+    store.installAge(node);
+    var _ = guide.run(store.variables() + guide.block("Name the store"), node);
+    awaitIdle();
+    return guide.run("cat key.txt", node) + "\n";
+  }
+
+  private LabNode withChart() {
+    LabNode node = cluster.liveControlPlaneNode();
+    try (Stream<Path> files = Files.walk(Checkout.root().resolve("helm/mainstay"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        cluster.write(node, "/" + Checkout.root().relativize(file), Files.readString(file));
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot read the chart", e);
+    }
+    return node;
+  }
+
+  /** The first backup is followed by a second one at once, which compares two members. */
+  private void awaitIdle() {
+    mainstay.replicas().awaitRolledOut();
+    mainstay.awaitEtcd(
+        "every node was looked after, and no backup is being taken",
+        LIMIT,
+        s ->
+            s.at("/backup/nodes").size() == cluster.controlPlaneNodes().size()
+                && s.at("/backup/runningOn").isMissingNode());
+  }
+
+  /** Asks for a backup, and returns it when it is proven. */
+  public Backup takeNow() {
+    var _ = guide.run(guide.block("Take a backup now"), cluster.liveControlPlaneNode());
+    return Objects.requireNonNull(status().last());
+  }
+
+  public BackupStatus status() {
+    return Objects.requireNonNull(mainstay.topology().getStatus().backup());
+  }
+
+  /** Returns what the script prints about the backups on a node. */
+  public String look(LabNode node) {
+    return guide.run(guide.block("See what is here"), node);
+  }
+
+  /** Empties the data folder of every member. The kubelets start them again. */
+  public void destroyAllData() {
+    for (String step :
+        List.of("pkill -STOP -x etcd; rm -rf /var/lib/etcd/*", "pkill -KILL -x etcd")) {
+      cluster.controlPlaneNodes().forEach(node -> guide.run(step, node));
+    }
+  }
+
+  /** The three commands. They return when the API server of this node is ready. */
+  public String restoreOn(LabNode node) {
+    others(node).forEach(other -> guide.run(guide.block("On each other node"), other));
+    return guide.run(ANSWER + guide.block("On the node with the backup"), node);
+  }
+
+  /** Makes the other nodes voters again. */
+  public void rejoin(LabNode first) {
+    String commands =
+        guide.block("On each other node, one after the other").replace("cp-2", first.name());
+    others(first).forEach(other -> guide.run(commands, other));
+  }
+
+  private List<LabNode> others(LabNode node) {
+    return cluster.others(node).stream().filter(LabNode::controlPlane).toList();
+  }
+
+  /** Brings a cluster back on machines without Kubernetes. */
+  public static Mainstay restoreOn(KubeadmCluster machines, Store store, String privateKey) {
+    var guide = new Guide("backup.md", machines);
+    LabNode first = machines.nodes().getFirst();
+    store.installAge(first);
+    machines.write(first, "/key.txt", privateKey);
+    for (String step : List.of("fetch", "restore", "Nodes")) {
+      var _ =
+          guide.run(
+              store.variables() + ANSWER + guide.block("On the first new machine: " + step), first);
+    }
+    NewCluster.on(machines).join();
+    return Mainstay.installed(machines);
+  }
+}

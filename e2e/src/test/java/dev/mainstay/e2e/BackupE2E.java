@@ -1,0 +1,115 @@
+package dev.mainstay.e2e;
+
+import static dev.mainstay.e2e.SharedCluster.LONG;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.e2e.clients.Ending;
+import dev.mainstay.e2e.clients.RealClients;
+import dev.mainstay.e2e.clients.Route;
+import dev.mainstay.e2e.clients.Watch;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Waiting;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** All data of etcd are lost, and {@code docs/backup.md} brings the cluster back. */
+@RequiresDocker
+class BackupE2E {
+  /** Later tests should not depend on a cluster that was restored. */
+  @AfterEach
+  void removeCluster() {
+    SharedCluster.remove();
+  }
+
+  @Test
+  void provenBackupBringsTheClusterBack() {
+    // Given
+    Mainstay mainstay = SharedCluster.settled();
+    KubeadmCluster cluster = mainstay.cluster();
+    var backups = new BackupGuide(mainstay);
+    backups.turnOn();
+    LabNode client = cluster.nodes().getLast();
+    try (var clients =
+        RealClients.on(cluster, client, mainstay.virtualIp(), Mainstay.PORT, client)) {
+      cluster.kubectl("create", "configmap", "before-backup").orThrow("create");
+      Backup backup = backups.takeNow();
+      LabNode node = cluster.node(backup.node());
+      assertEveryNodeKnows(backups, cluster, backup);
+      long later =
+          revision(
+              cluster.kubectl("create", "configmap", "after-backup", "-o", "json").json("create"));
+      Watch watch = clients.quietWatch(clients.connect(Route.HOST));
+      backups.destroyAllData();
+
+      // When
+      System.out.println(backups.restoreOn(node));
+
+      // Then
+      String maps = awaitConfigMapsOnVirtualIp(mainstay, node);
+      assertThat(maps).contains("configmap/before-backup").doesNotContain("after-backup");
+      assertThat(
+              revision(
+                  cluster
+                      .kubectl("get", "--raw", "/api/v1/namespaces/default/configmaps")
+                      .json("list")))
+          .isGreaterThan(later);
+      backups.rejoin(node);
+      clients.faultBegan();
+      assertThat(clients.awaitWorking(LONG)).as("the watch from before gets events").isTrue();
+      assertThat(watch.ending()).isNotEqualTo(Ending.NONE);
+      assertThat(backups.takeNow().revision())
+          .as("a backup of the new cluster")
+          .isGreaterThan(later);
+      mainstay.awaitSettled(3, 1, LONG);
+    }
+  }
+
+  private static void assertEveryNodeKnows(
+      BackupGuide backups, KubeadmCluster cluster, Backup backup) {
+    assertThat(backups.look(cluster.node(backup.node()))).contains(backup.name());
+    for (LabNode node : cluster.nodes()) {
+      assertThat(backups.look(node)).contains("restore stop");
+      cluster
+          .exec(node, "/var/lib/mainstay/etcd/bin/etcdutl", "version")
+          .orThrow("the tools on " + node.name());
+      var _ =
+          Waiting.untilSeen(
+              "the recovery file of " + node.name() + " names " + backup.name(),
+              LONG,
+              Duration.ofSeconds(1),
+              () -> cluster.exec(node, "cat", "/var/lib/mainstay/recovery.txt").stdout(),
+              text -> text.contains(backup.name()));
+    }
+  }
+
+  private static String awaitConfigMapsOnVirtualIp(Mainstay mainstay, LabNode from) {
+    String server = "--server=https://" + mainstay.virtualIp() + ":" + Mainstay.PORT;
+    return Waiting.untilSeen(
+        "the API answers on the virtual IP",
+        LONG,
+        Duration.ofSeconds(1),
+        () ->
+            mainstay
+                .cluster()
+                .exec(
+                    from,
+                    "kubectl",
+                    server,
+                    "--request-timeout=5s",
+                    "get",
+                    "configmaps",
+                    "-o",
+                    "name")
+                .orThrow("list"),
+        names -> !names.isEmpty());
+  }
+
+  private static long revision(JsonNode object) {
+    return Long.parseLong(object.at("/metadata/resourceVersion").asText());
+  }
+}

@@ -1,0 +1,181 @@
+package dev.mainstay.e2e;
+
+import static dev.mainstay.e2e.SharedCluster.LONG;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Store;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Faults around a backup pod. The tests of operator/backup have those inside it. */
+@RequiresDocker
+@Tag("whole")
+class BackupFaultsE2E {
+  private static final String FOLDER = "/var/lib/mainstay/etcd";
+
+  private static Mainstay mainstay;
+  private static KubeadmCluster cluster;
+  private static BackupGuide backups;
+  private static Store store;
+
+  @BeforeAll
+  static void backupsWithAStore() {
+    mainstay = SharedCluster.settled();
+    cluster = mainstay.cluster();
+    backups = new BackupGuide(mainstay);
+    store = Store.start(cluster);
+    var _ = backups.addStore(store);
+  }
+
+  @AfterAll
+  static void removeCluster() {
+    SharedCluster.remove();
+  }
+
+  @AfterEach
+  void backupsWorkAgain() {
+    Backup next = backups.takeNow();
+    assertThat(store.objects()).contains("main/" + next.name() + ".tar.age");
+    assertThat(files(cluster.node(next.node())))
+        .noneMatch(name -> name.endsWith(".new") || name.endsWith(".part"));
+  }
+
+  @Test
+  void fullDiskIsReportedAndDeletesNothing() {
+    // Given: a small disk that has the newest backups
+    Backup last = backups.status().last();
+    onAll(
+        "mv %1$s %1$s.disk; mkdir %1$s; mount -t tmpfs -o size=300m none %1$s; cp -a %1$s.disk/. %1$s"
+            .formatted(FOLDER));
+    try {
+      // When
+      String message = requestAndAwait("DiskFull");
+
+      // Then
+      assertThat(message).contains(FOLDER);
+      assertThat(backups.status().last()).isEqualTo(last);
+      assertThat(files(cluster.node(last.node()))).contains(last.name() + ".db");
+    } finally {
+      onAll("umount -l %1$s; rmdir %1$s; mv %1$s.disk %1$s".formatted(FOLDER));
+    }
+  }
+
+  @Test
+  void refusingStoreIsReportedAndTheUploadIsRepeated() {
+    // Given
+    secretKey("wrong");
+    try {
+      // When
+      String message = requestAndAwait("OffsiteFailed");
+
+      // Then
+      assertThat(message).contains("403");
+    } finally {
+      secretKey("lab-secret");
+    }
+    String taken = backups.status().last().name();
+    mainstay.awaitEtcd(
+        "the upload was repeated", LONG, s -> s.at("/backup/offsite/name").asText().equals(taken));
+  }
+
+  @Test
+  void hangingStoreIsReportedAndTheBackupOnTheNodeCounts() {
+    // Given
+    Backup last = backups.status().last();
+    store.freeze();
+    try {
+      // When
+      var _ = requestAndAwait("OffsiteFailed");
+
+      // Then
+      assertThat(backups.status().last().time()).isGreaterThan(last.time());
+    } finally {
+      store.unfreeze();
+    }
+  }
+
+  @Test
+  void nextLeaderReadsTheResultOfThePod() {
+    // Given
+    String id = request();
+    mainstay.awaitEtcd("the pod exists", LONG, s -> s.at("/backup").has("runningOn"));
+
+    // When
+    onAll("pkill -KILL -f '[d]ev.mainstay.operator.runtime.Main'");
+
+    // Then
+    mainstay.awaitEtcd(
+        "the request was answered", LONG, s -> s.at("/backup/request").asText().equals(id));
+    assertThat(backups.status().failure()).isNull();
+  }
+
+  @Test
+  void killedPodIsReported() {
+    // Given
+    Backup last = backups.status().last();
+    String kill =
+        "(timeout 60 sh -c 'until pkill -KILL -f \"^/opt/java/bin/java .*BackupMain take\"; do sleep 0.1; done' >/dev/null 2>&1 & echo $! >/run/killer)";
+    cluster.others(mainstay.etcdLeader()).forEach(node -> cluster.exec(node, "sh", "-c", kill));
+    try {
+      // When
+      String message = requestAndAwait("SaveFailed");
+
+      // Then
+      assertThat(message).contains("status 137");
+      assertThat(backups.status().last()).isEqualTo(last);
+    } finally {
+      onAll("kill $(cat /run/killer) || true");
+    }
+  }
+
+  private static String request() {
+    String id = Long.toString(System.nanoTime());
+    cluster
+        .kubectl("annotate", "--overwrite", "etcdtopo", "main", "mainstay.dev/backup=" + id)
+        .orThrow("annotate");
+    return id;
+  }
+
+  /** Returns the message of BackupCurrent. */
+  private static String requestAndAwait(String reason) {
+    String id = request();
+    mainstay.awaitEtcd(
+        "the request was answered",
+        LONG.plus(LONG),
+        s -> s.at("/backup/request").asText().equals(id));
+    JsonNode current = Conditions.find(mainstay.etcd().path("status"), "BackupCurrent");
+    System.out.println(current);
+    assertThat(current.path("reason").asText()).as(current.toString()).isEqualTo(reason);
+    return current.path("message").asText();
+  }
+
+  private static void secretKey(String key) {
+    cluster
+        .kubectl(
+            "patch",
+            "secret",
+            "etcd-backup",
+            "-n",
+            Mainstay.NAMESPACE,
+            "-p",
+            "{\"stringData\":{\"secretKey\":\"" + key + "\"}}")
+        .orThrow("patch");
+  }
+
+  private static List<String> files(LabNode node) {
+    return cluster.exec(node, "ls", FOLDER).orThrow("ls").lines().toList();
+  }
+
+  private static void onAll(String commands) {
+    cluster.nodes().forEach(node -> cluster.exec(node, "sh", "-ec", commands).orThrow(commands));
+  }
+}
