@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.mainstay.operator.backup.folder.Sha256;
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,7 +158,7 @@ public final class Etcdctl {
         new String(key, ISO_8859_1),
         node.path("mod_revision").asLong(),
         node.path("version").asLong(),
-        Sha256.of(value),
+        Digests.sha256(value),
         value.length);
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.backup.folder;
 
+import dev.mainstay.operator.backup.Digests;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class DurableFiles {
     boolean same =
         Files.isRegularFile(file)
             && Files.size(file) == content.length
-            && Sha256.of(file).equals(Sha256.of(content));
+            && Digests.sha256(file).equals(Digests.sha256(content));
     if (same) {
       chmod(file, mode);
     } else {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.backup.offsite;
 
+import dev.mainstay.operator.backup.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

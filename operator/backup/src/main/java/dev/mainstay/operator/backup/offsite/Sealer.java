@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.offsite;
 import static dev.mainstay.operator.protocol.backup.BackupFailure.Cause.OFFSITE_FAILED;
 
 import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.SendResult;
 import java.io.IOException;

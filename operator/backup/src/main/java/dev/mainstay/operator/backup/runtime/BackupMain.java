@@ -108,6 +108,6 @@ public final class BackupMain {
 
   private static BackupFailure unexpected(Cause cause, Throwable error) {
     error.printStackTrace(System.out);
-    return new BackupFailure(cause, "Unexpected error, see the log of the backup pod: " + error);
+    return new BackupFailure(cause, "Unexpected error. Report it as a bug: " + error);
   }
 }

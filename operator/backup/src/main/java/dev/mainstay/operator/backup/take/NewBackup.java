@@ -1,10 +1,10 @@
 package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.backup.folder.SafeText;
-import dev.mainstay.operator.backup.folder.Sha256;
 import dev.mainstay.operator.backup.offsite.ClusterKeys;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
@@ -48,7 +48,7 @@ final class NewBackup {
       long saveMillis = pod.millisSince(start);
       long bytes = Files.size(draft);
       // Hashed before the proof, so that damage after the proof cannot get a matching digest.
-      var sha256 = Sha256.of(draft);
+      var sha256 = Digests.sha256(draft);
       pod.log().accept("Saved " + bytes + " bytes in " + saveMillis + " ms");
 
       var proof = new Proof(pod, witness, before).prove(draft, bytes, from.compareWith());
@@ -112,7 +112,7 @@ final class NewBackup {
     files.forEach(
         (key, file) -> {
           try {
-            fingerprints.put(key, Sha256.of(file));
+            fingerprints.put(key, Digests.sha256(file));
           } catch (IOException e) {
             pod.log().accept("The backup has no " + key + ": " + e);
           }

@@ -123,6 +123,6 @@ public final class Take {
 
   private BackupFailure unexpected(Cause cause, RuntimeException error) {
     pod.log().accept(error + " at " + List.of(error.getStackTrace()));
-    return new BackupFailure(cause, "Unexpected error, see the log of the backup pod: " + error);
+    return new BackupFailure(cause, "Unexpected error. Report it as a bug: " + error);
   }
 }

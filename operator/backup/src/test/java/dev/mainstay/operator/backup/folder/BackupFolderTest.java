@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class BackupFolderTest {
                 7,
                 3,
                 4,
-                Sha256.of(path.resolve(NAME + ".db")),
+                Digests.sha256(path.resolve(NAME + ".db")),
                 10,
                 20,
                 30,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.backup.Digests;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.backup.BackupOrder;

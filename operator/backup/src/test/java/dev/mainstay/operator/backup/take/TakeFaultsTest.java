@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.folder.FolderLock;
-import dev.mainstay.operator.backup.folder.Sha256;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
@@ -224,7 +224,8 @@ class TakeFaultsTest {
     assertThat(result.newest()).isEqualTo(older);
     assertThat(result.hash()).isNull();
     assertThat(node.backupFiles()).containsExactly(older.name() + ".db", older.name() + ".info");
-    assertThat(Sha256.of(node.backups.resolve(older.name() + ".db"))).isEqualTo(older.sha256());
+    assertThat(Digests.sha256(node.backups.resolve(older.name() + ".db")))
+        .isEqualTo(older.sha256());
     assertThat(node.scratch).isEmptyDirectory();
     return result.failure().message();
   }

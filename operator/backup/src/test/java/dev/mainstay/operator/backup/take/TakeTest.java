@@ -2,8 +2,8 @@ package dev.mainstay.operator.backup.take;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.etcd.Programs;
-import dev.mainstay.operator.backup.folder.Sha256;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.TakeResult;
@@ -60,10 +60,10 @@ class TakeTest {
     assertThat(backup.revision()).isEqualTo(13).isEqualTo(result.hash().revision());
     assertThat(backup.keys()).isEqualTo(1500);
     assertThat(backup.keysCompared()).isEqualTo(1000);
-    assertThat(backup.sha256()).isEqualTo(Sha256.of(node.backups.resolve(FIRST + ".db")));
+    assertThat(backup.sha256()).isEqualTo(Digests.sha256(node.backups.resolve(FIRST + ".db")));
     assertThat(result.membersAgree()).isNull();
     assertThat(Files.readAllLines(node.backups.resolve(FIRST + ".info")))
-        .contains("ca-sha256=" + Sha256.of(ca))
+        .contains("ca-sha256=" + Digests.sha256(ca))
         .noneMatch(line -> line.startsWith("sa-sha256"));
     assertThat(node.backupFiles()).containsExactly(FIRST + ".db", FIRST + ".info");
     assertThat(Stream.of(".", "bin", "restore", "bin/etcdctl", "bin/etcdutl").map(this::mode))
