@@ -40,6 +40,7 @@ class BackupE2E {
       Backup backup = backups.takeNow();
       LabNode node = cluster.node(backup.node());
       assertEveryNodeKnows(backups, cluster, backup);
+      assertPagesShow(mainstay, node, backup);
       long later =
           revision(
               cluster.kubectl("create", "configmap", "after-backup", "-o", "json").json("create"));
@@ -85,6 +86,18 @@ class BackupE2E {
               () -> cluster.exec(node, "cat", "/var/lib/mainstay/recovery.txt").stdout(),
               text -> text.contains(backup.name()));
     }
+  }
+
+  private static void assertPagesShow(Mainstay mainstay, LabNode node, Backup backup) {
+    assertThat(mainstay.replicas().page(node, "/")).contains("BACKUP    " + backup.time());
+    assertThat(
+            mainstay
+                .cluster()
+                .exec(node, "curl", "-sfH", "Accept: text/html", "127.0.0.1:9430")
+                .orThrow("the page for browsers"))
+        .contains("Newest backup: " + backup.time());
+    assertThat(mainstay.replicas().page(node, "/metrics"))
+        .contains("mainstay_etcd_backup_interval_seconds{topology=\"main\"} 900.0");
   }
 
   private static String awaitConfigMapsOnVirtualIp(Mainstay mainstay, LabNode from) {

@@ -3,6 +3,7 @@ package dev.mainstay.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.e2e.lab.EtcdMember;
 import dev.mainstay.e2e.lab.ExternalEtcd;
 import dev.mainstay.e2e.lab.ExternalEtcdBuilder;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -65,7 +66,21 @@ class ExternalEtcdBackupE2E {
                   backups.path("folder").asText() + "/restore",
                   "plan")
               .orThrow("restore plan");
-      assertThat(plan).contains("snapshot restore", "systemctl");
+      assertThat(plan).contains("systemctl stop etcd");
+      EtcdMember member = etcd.members().getFirst();
+      String restore =
+          plan.substring(plan.indexOf("echo '"), plan.indexOf("\n3. "))
+              .replace("/var/lib/etcd/", "/tmp/");
+      cluster
+          .exec(
+              cluster.node(backups.at("/last/node").asText()),
+              "env",
+              "NAME=" + member.name(),
+              "PEER_URL=https://" + member.address() + ":2380",
+              "sh",
+              "-ec",
+              restore)
+          .orThrow("the step of the plan that restores");
     }
   }
 }
