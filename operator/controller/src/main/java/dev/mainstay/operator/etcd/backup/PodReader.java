@@ -30,6 +30,8 @@ public record PodReader(ObjectMapper json) {
   /** The kubelet ends the pod at its limit. This is for a kubelet that is gone. */
   private static final Duration BEYOND_LIMIT = Duration.ofMinutes(1);
 
+  private static final String JVM_NOTE = "NOTE: Picked up";
+
   private static final Set<String> HOPELESS =
       Set.of(
           "ImagePullBackOff",
@@ -97,7 +99,11 @@ public record PodReader(ObjectMapper json) {
       }
       ContainerStateTerminated end = container.getState().getTerminated();
       if (end != null && end.getExitCode() != 0) {
-        List<String> log = Objects.requireNonNullElse(end.getMessage(), "").lines().toList();
+        List<String> log =
+            Objects.requireNonNullElse(end.getMessage(), "")
+                .lines()
+                .filter(line -> !line.startsWith(JVM_NOTE))
+                .toList();
         return Optional.of(
             "the container %s has ended with status %d (%s). %s"
                 .formatted(
