@@ -111,7 +111,7 @@ age() {
   local time
   time=$(info "$1" time)
   if [[ -n $time ]] && time=$(date -u -d "$time" +%s 2>/dev/null); then
-    say "$((($(date +%s) - time) / 60)) min"
+    say "$((($(date +%s) - time + 59) / 60)) min"
   else
     say unknown
   fi
@@ -437,6 +437,7 @@ park() {
 }
 
 unpark() {
+  mkdir -p "$PARKED"
   [[ -f $LIVE/$1.yaml ]] || mv "$PARKED/$1.yaml" "$LIVE/$1.yaml"
   sync "$LIVE" "$PARKED"
 }
@@ -698,6 +699,10 @@ swap_in() {
   require_others_stopped "$backup"
   say "The cluster goes back to $(info "$backup" time) and loses all changes of the last $(age "$backup")." \
     "Pods that were created since then are killed. Volumes that were created since then stay behind."
+  if journal_is now 'done'; then
+    warn "the restore of $(journal backup) that began here at $(journal stamp) has finished." \
+      "This would be another one. If the other nodes are still stopped, they need \"rejoin\"."
+  fi
   if $2; then confirm; fi
 
   choose_stamp
@@ -755,13 +760,19 @@ command_now() {
   step 'done'
 }
 
+# A name must resolve, or a mistyped one would be waited for.
+exists() {
+  is_host "$1" && { [[ $1 =~ ^[0-9.]+$|: ]] || timeout 10 getent hosts "$1" >/dev/null; }
+}
+
 # Sets $first to the client URL. All members are expected to use the same client port.
 find_first() {
   local host
   host=$(known_members "$(newest_backup)" |
     name=$1 awk '$1 == ENVIRON["name"] && !found++ { print $2 }')
   host=${host:-${1//[][]/}}
-  is_host "$host" || fail "\"$1\" is neither a known member nor an address." \
+  exists "$host" || fail "\"$1\" is neither a known member nor an address." \
+    "The known members are: $(known_members "$(newest_backup)" | awk '!seen[$1]++ { printf "%s ", $1 }')" \
     "Give the address of the node on which \"restore now\" ran, without a port."
   if [[ $1 == "$member" ]] || is_own_host "$host"; then
     fail "$1 is this node." "Run this command on the other nodes, with the name of the restored node."

@@ -77,7 +77,7 @@ final class StoreErrors {
           case 429, 500, 502, 503, 504 ->
               "It is overloaded or out of order. Check its health. The next backup tries again.";
           case 507 -> "It is full. Free some space there.";
-          default -> "Check endpoint and region in the Secret, and the store's log.";
+          default -> "Check endpoint, bucket and region in the Secret, and the store's log.";
         };
   }
 

@@ -171,6 +171,7 @@ class RestoreChecksTest {
     assertRefused("does not have both", "now", "etcd-missing");
     assertRefused("is this node", "rejoin", "cp-1");
     assertRefused("neither a known member nor an address", "rejoin", "a b");
+    assertRefused("The known members are: cp-1", "rejoin", "cp..1");
     assertRefused("no old data", "undo", "20200101T000000Z");
   }
 

@@ -77,9 +77,10 @@ class RestoreTest {
       long revision = node.revision();
 
       // When
-      node.restore("now", "--yes").succeeded();
+      var output = node.restore("now", "--yes").succeeded();
 
       // Then
+      assertThat(output).contains("has finished", "This would be another one");
       assertThat(node.revision()).isGreaterThan(revision);
       assertThat(node.dataFolders()).filteredOn(f -> f.startsWith("member.before-")).hasSize(2);
     }
@@ -132,6 +133,7 @@ class RestoreTest {
       // Given
       cluster.startWithBackup();
       var node = cluster.node(2);
+      assertThat(node.restore("rejoin", "cp-1").succeeded()).contains("a voter of that cluster");
       node.restore("stop").succeeded();
       var files = node.files();
 

@@ -135,7 +135,7 @@ public record BackupConditions(Line current, Line restorable) {
       return new Line(Truth.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No backup was restored yet.");
     }
     String proof =
-        "%s was restored in %d ms. It has the %d keys of the live cluster, and the %d values that were compared are the same."
+        "%s passed a test restore in %d ms. It has the %d keys of the live cluster, and the %d values that were compared are the same."
             .formatted(last.name(), last.restoreMillis(), last.keys(), last.keysCompared());
     return Times.passed(last.time(), PROOF_LASTS.plus(GRACE), now)
         ? new Line(

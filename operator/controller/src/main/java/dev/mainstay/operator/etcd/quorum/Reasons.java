@@ -90,8 +90,8 @@ public final class Reasons {
       return "";
     }
     return switch (voters(findings)) {
-      case 1 -> "A single member survives no failure: use three control-plane nodes.";
-      case 2 -> "Two members survive no failure, which is worse than one: use three.";
+      case 1 -> "A single member survives no failure: use three control-plane nodes. ";
+      case 2 -> "Two members survive no failure, which is worse than one: use three. ";
       default -> "";
     };
   }

@@ -2,9 +2,8 @@ package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
-import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** The backups in one line, for the status page. */
 public final class BackupLine {
@@ -17,15 +16,15 @@ public final class BackupLine {
         new StringBuilder(
             last == null
                 ? "none is proven yet."
-                : "%s on %s in %s, restored in %d ms."
+                : "%s on %s in %s, test restore in %d ms."
                     .formatted(last.time(), last.node(), status.folder(), last.restoreMillis()));
     if (sent != null) {
       line.append(" Off-site: ").append(sent.time()).append('.');
     }
-    Stream.of(status.failure(), status.offsiteFailure())
-        .flatMap(Stream::ofNullable)
-        .map(Failure::message)
-        .forEach(message -> line.append(" FAILED: ").append(message));
+    Optional.ofNullable(status.failure())
+        .ifPresent(f -> line.append(" The last attempt FAILED. ").append(f.message()));
+    Optional.ofNullable(status.offsiteFailure())
+        .ifPresent(f -> line.append(" The off-site copy FAILED. ").append(f.message()));
     return line.toString();
   }
 }
