@@ -36,14 +36,15 @@ final class NewestBackup {
       return Optional.empty();
     }
     return Optional.of(
-        "The newest proven backup is %s on node %s, from %s. %s If the data of etcd are lost or wrong, leave out the other steps,"
-            + " run there as root \"%s/restore plan\", and follow that to its last rejoin."
-                .formatted(
-                    Peer.printable(last.name()),
-                    Peer.printable(last.node()),
-                    Peer.printable(last.time()),
-                    loss.apply(last),
-                    Peer.printable(backups.folder())));
+        ("The newest proven backup is %s on node %s, from %s. %s If"
+                + " the data of etcd are lost or wrong, leave out the other steps,"
+                + " run there as root \"%s/restore plan\", and follow that to its last rejoin.")
+            .formatted(
+                Peer.printable(last.name()),
+                Peer.printable(last.node()),
+                Peer.printable(last.time()),
+                loss.apply(last),
+                Peer.printable(backups.folder())));
   }
 
   private static String minutes(String from, Instant to) {
