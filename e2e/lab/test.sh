@@ -19,6 +19,9 @@ verdict() {
   fi
 }
 trap verdict EXIT
+# After a signal, the verdict would see the status of the last command that has ended.
+trap 'exit 143' TERM
+trap 'exit 130' INT
 
 cd "$ROOT"
 bash "$LAB/prepare.sh"
