@@ -37,7 +37,7 @@ e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with a
 		bash $(LAB)/run.sh ./mvnw -B -ntp -pl e2e -am verify -De2e.left-out= -Dit.test=VersionsE2E \
 		-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
-verify: ## without a cluster, in about ten minutes on two cores: format, static checks, unit tests
+verify: ## without a cluster, in about half an hour on two cores: format, static checks, unit tests
 	@bash $(LAB)/run.sh ./mvnw -B -ntp verify -DskipITs
 
 demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch and new connections waited
