@@ -1,6 +1,6 @@
 package dev.mainstay.operator.status;
 
-/** The condition types of both kinds. The names are API: never renamed, only added. */
+/** The condition types of all kinds. The names are API: never renamed, only added. */
 public enum ConditionType {
   READY("Ready"),
   RECONCILING("Reconciling"),
@@ -25,7 +25,11 @@ public enum ConditionType {
   DISRUPTION_ALLOWED("DisruptionAllowed"),
   BACKUP_CURRENT("BackupCurrent"),
   BACKUP_RESTORABLE("BackupRestorable"),
-  PAUSED("Paused");
+  PAUSED("Paused"),
+  // On a Service, where other controllers write conditions too.
+  ADDRESS_ASSIGNED("mainstay.dev/AddressAssigned"),
+  ADDRESS_HELD("mainstay.dev/AddressHeld"),
+  PORTS_RESERVED("mainstay.dev/PortsReserved");
 
   private final String text;
 

@@ -1,0 +1,66 @@
+package dev.mainstay.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Probe;
+import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the operator observed, and when. Times are RFC 3339 in UTC. */
+@SchemaCustomizer(value = ListMap.class, input = "addresses=address,nodes=name,conditions=type")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record AddressPoolStatus(
+    @Min(-1)
+        @Max(9007199254740991L)
+        @JsonPropertyDescription(
+            "Generation of the resource that this status is about; -1 before the first"
+                + " reconcile.")
+        @Nullable Long observedGeneration,
+    @Min(0) @Max(255) @JsonPropertyDescription("Addresses that a Service has.")
+        @Nullable Integer used,
+    @Min(0) @Max(255) @JsonPropertyDescription("Addresses that a new Service can get.")
+        @Nullable Integer free,
+    @Size(max = 16)
+        @JsonPropertyDescription("Nodes that can hold addresses now, of the nodes selected.")
+        @Nullable String readyNodes,
+    @Min(1) @Max(65535) @JsonPropertyDescription("Port on which the pool's agents report.")
+        @Nullable Integer statusPort,
+    @Size(max = 255) @JsonPropertyDescription("The addresses in use.")
+        @Nullable List<AddressStatus> addresses,
+    @Size(max = 64) @JsonPropertyDescription("The nodes that run the pool's agent.")
+        @Nullable List<SpeakerStatus> nodes,
+    @Size(max = 16) @JsonPropertyDescription("docs/services.md explains them.")
+        @Nullable List<Condition> conditions,
+    @JsonPropertyDescription("The observation that this status is based on.")
+        @Nullable Probe probe) {
+  public AddressPoolStatus with(@Nullable Probe time) {
+    return new AddressPoolStatus(
+        observedGeneration, used, free, readyNodes, statusPort, addresses, nodes, conditions, time);
+  }
+
+  /** One address in use. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record AddressStatus(
+      @Required @Size(min = 2, max = 45) @JsonPropertyDescription("The address.") String address,
+      @Required
+          @Size(max = 32)
+          @JsonPropertyDescription("Its first 32 Services, as namespace/name.")
+          List<@Size(max = 127) String> services,
+      @Size(max = 253) @JsonPropertyDescription("Node that has it; missing if none or several do.")
+          @Nullable String holder,
+      @Size(max = 64) @JsonPropertyDescription("Nodes that would take it over.")
+          @Nullable List<@Size(max = 253) String> backups) {}
+
+  /** One node of the pool. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record SpeakerStatus(
+      @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the Node.") String name,
+      @Size(max = 45) @JsonPropertyDescription("Its InternalIP.") @Nullable String address,
+      @JsonPropertyDescription("Whether it can hold addresses now.") boolean ready,
+      @Size(max = 512) @JsonPropertyDescription("Why it cannot.") @Nullable String problem) {}
+}

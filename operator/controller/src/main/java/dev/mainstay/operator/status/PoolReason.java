@@ -1,0 +1,54 @@
+package dev.mainstay.operator.status;
+
+/**
+ * The reasons of an AddressPool and of its Services. The texts are API: never renamed, only added.
+ */
+public enum PoolReason implements Reason {
+  // A pool works, or will.
+  AS_EXPECTED("AsExpected"),
+  WAITING_FOR_AGENTS("WaitingForAgents"),
+  ROLLING("Rolling"),
+  NO_HOLDER("NoHolder"),
+  SEVERAL_HOLDERS("SeveralHolders"),
+  NO_BACKUP("NoBackup"),
+  NOT_OBSERVED("NotObserved"),
+  // A pool is stalled.
+  INVALID_RANGE("InvalidRange"),
+  ADDRESS_OVERLAP("AddressOverlap"),
+  ADDRESS_OUTSIDE_SUBNET("AddressOutsideSubnet"),
+  ADDRESSES_IN_USE("AddressesInUse"),
+  NO_NODES("NoNodes"),
+  TOO_MANY_NODES("TooManyNodes"),
+  NO_SLOT("NoSlot"),
+  IPVS_MODE("IPVSMode"),
+  ENDPOINT_NOT_FOUND("EndpointNotFound"),
+  POLICY_MISSING("PolicyMissing"),
+  RECONCILE_FAILED("ReconcileFailed"),
+  // A Service.
+  ASSIGNED("Assigned"),
+  INVALID_REQUEST("InvalidRequest"),
+  NO_POOL("NoPool"),
+  POOL_NOT_READY("PoolNotReady"),
+  POOL_FULL("PoolFull"),
+  NAMESPACE_NOT_ALLOWED("NamespaceNotAllowed"),
+  ADDRESS_NOT_IN_POOL("AddressNotInPool"),
+  ADDRESS_TAKEN("AddressTaken"),
+  FOREIGN_OWNER("ForeignOwner"),
+  PORT_TAKEN("PortTaken"),
+  PORT_RESERVED("PortReserved"),
+  TRAFFIC_POLICY("TrafficPolicy"),
+  NO_READY_POD("NoReadyPod"),
+  // Only Events.
+  FAILOVER("Failover");
+
+  private final String text;
+
+  PoolReason(String text) {
+    this.text = text;
+  }
+
+  @Override
+  public String text() {
+    return text;
+  }
+}

@@ -1,0 +1,126 @@
+package dev.mainstay.operator.protocol.pool;
+
+import static dev.mainstay.operator.protocol.pool.Lines.pair;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the operator tells all nodes of a pool. Each agent makes its keepalived.conf from {@code
+ * instances}. A Service changes only {@code uses}, so it never makes keepalived reload.
+ *
+ * @param intervalMillis between two VRRP advertisements
+ * @param speakers nodes that may hold an address. Another node with a seat is only known as a peer:
+ *     it is joining or leaving
+ * @param instances one for each address of the pool, in use or not
+ * @param uses the addresses that a Service has
+ */
+public record PoolConfig(
+    PoolSlot slot,
+    int intervalMillis,
+    List<String> speakers,
+    List<Instance> instances,
+    List<Use> uses) {
+  /** Its key in the pool's ConfigMap. */
+  public static final String KEY = "pool.conf";
+
+  private static final String FIRST_LINE = "mainstay-pool 1";
+
+  public PoolConfig {
+    speakers = List.copyOf(speakers);
+    instances = List.copyOf(instances);
+    uses = List.copyOf(uses);
+  }
+
+  /** The VRRP instance of one address. {@code seats}: in the order of the nodes' names. */
+  public record Instance(IpAddress address, int routerId, List<Seat> seats) {
+    public Instance {
+      seats = List.copyOf(seats);
+    }
+
+    public Optional<Seat> seat(String node) {
+      return seats.stream().filter(seat -> seat.node().equals(node)).findFirst();
+    }
+  }
+
+  /** {@code source}: the node's own address on that interface, from which it sends VRRP. */
+  public record Seat(String node, String nic, IpAddress source) {}
+
+  /**
+   * An address in use.
+   *
+   * @param ports of all its Services
+   * @param healthPorts with {@code externalTrafficPolicy: Local}, the {@code healthCheckNodePort}
+   *     of each Service; otherwise none
+   */
+  public record Use(IpAddress address, List<ServicePort> ports, List<Integer> healthPorts) {
+    public Use {
+      ports = List.copyOf(ports);
+      healthPorts = List.copyOf(healthPorts);
+    }
+  }
+
+  public Optional<Instance> instance(IpAddress address) {
+    return instances.stream().filter(instance -> instance.address().equals(address)).findFirst();
+  }
+
+  public Optional<Use> use(IpAddress address) {
+    return uses.stream().filter(use -> use.address().equals(address)).findFirst();
+  }
+
+  /** Throws IllegalArgumentException, with the cause, if the text is damaged. */
+  public static PoolConfig read(String text) {
+    List<Lines.Line> lines = Lines.read(FIRST_LINE, text);
+    Map<IpAddress, List<Seat>> seats = new HashMap<>();
+    for (Lines.Line line : Lines.of(lines, "seat").toList()) {
+      seats
+          .computeIfAbsent(line.address("address"), _ -> new ArrayList<>())
+          .add(new Seat(line.text("node"), line.text("interface"), line.address("source")));
+    }
+    Lines.Line pool = Lines.only(lines, "pool");
+    return new PoolConfig(
+        new PoolSlot(pool.number("slot")),
+        pool.number("interval"),
+        pool.list("speakers", name -> name),
+        Lines.of(lines, "instance")
+            .map(
+                line ->
+                    new Instance(
+                        line.address("address"),
+                        line.number("id"),
+                        seats.getOrDefault(line.address("address"), List.of())))
+            .toList(),
+        Lines.of(lines, "use")
+            .map(
+                line ->
+                    new Use(
+                        line.address("address"),
+                        line.list("ports", ServicePort::of),
+                        line.list("health", Integer::valueOf)))
+            .toList());
+  }
+
+  public String text() {
+    var text = new StringBuilder("pool");
+    text.append(pair("slot", slot.number())).append(pair("interval", intervalMillis));
+    text.append(pair("speakers", speakers)).append('\n');
+    for (Use use : uses) {
+      text.append("use").append(pair("address", use.address())).append(pair("ports", use.ports()));
+      text.append(pair("health", use.healthPorts())).append('\n');
+    }
+    for (Instance instance : instances) {
+      String address = pair("address", instance.address());
+      text.append("instance").append(address).append(pair("id", instance.routerId())).append('\n');
+      for (Seat seat : instance.seats()) {
+        text.append("seat").append(address).append(pair("node", seat.node()));
+        text.append(pair("interface", seat.nic())).append(pair("source", seat.source()));
+        text.append('\n');
+      }
+    }
+    return Lines.text(FIRST_LINE, text);
+  }
+}

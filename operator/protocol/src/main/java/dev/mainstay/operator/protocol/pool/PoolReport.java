@@ -1,0 +1,105 @@
+package dev.mainstay.operator.protocol.pool;
+
+import static dev.mainstay.operator.protocol.pool.Lines.pair;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the agent of a pool shows on {@code /status}. It answers 503 there if its last round is
+ * older than five seconds.
+ *
+ * @param configHash {@code ConfigHash} of the text that is in force, also in keepalived; empty text
+ *     if there is none
+ * @param problem why this node cannot hold addresses, or has not taken the newest text, with the
+ *     remedy; empty text if all is well
+ * @param ipvs whether kube-proxy runs in IPVS mode here
+ * @param interfaces without the addresses of pools
+ * @param addresses those that are in use, on this node, or on a foreign machine
+ */
+public record PoolReport(
+    String node,
+    String configHash,
+    String problem,
+    boolean ipvs,
+    List<Nic> interfaces,
+    List<Address> addresses) {
+  private static final String FIRST_LINE = "mainstay-pool-report 1";
+
+  public PoolReport {
+    interfaces = List.copyOf(interfaces);
+    addresses = List.copyOf(addresses);
+  }
+
+  /** A network interface that is up. */
+  public record Nic(String name, List<IpPrefix> addresses) {
+    public Nic {
+      addresses = List.copyOf(addresses);
+    }
+  }
+
+  /** {@code detail}: for {@link State#FOREIGN} the machine's hardware address, otherwise empty. */
+  public record Address(IpAddress address, State state, String detail) {}
+
+  /** What a node does for an address. */
+  public enum State {
+    /** The kernel has it. */
+    HOLDS,
+    /** The node would take it over. */
+    BACKUP,
+    /** Its Service has the policy Local, and no ready pod here. */
+    NO_POD,
+    /** kube-proxy says that it does not work. */
+    PROXY_UNHEALTHY,
+    /** A machine that is no node of the pool answers for it. */
+    FOREIGN,
+    /** Anything else: the node is joining or leaving, has no link, or is still checking. */
+    WAITING
+  }
+
+  public Optional<Address> address(IpAddress address) {
+    return addresses.stream().filter(entry -> entry.address().equals(address)).findFirst();
+  }
+
+  /** Throws IllegalArgumentException if the text is no report. */
+  public static PoolReport read(String text) {
+    List<Lines.Line> lines = Lines.read(FIRST_LINE, text);
+    Lines.Line node = Lines.only(lines, "node");
+    return new PoolReport(
+        node.text("name"),
+        node.text("config"),
+        node.text("problem"),
+        node.text("ipvs").equals("true"),
+        Lines.of(lines, "interface")
+            .map(l -> new Nic(l.text("name"), IpPrefix.parseAll(l.list("addresses", a -> a))))
+            .toList(),
+        Lines.of(lines, "address")
+            .map(l -> new Address(l.address("ip"), state(l.text("state")), l.text("detail")))
+            .toList());
+  }
+
+  private static State state(String name) {
+    return Stream.of(State.values())
+        .filter(state -> state.name().equals(name))
+        .findFirst()
+        .orElse(State.WAITING);
+  }
+
+  public String text() {
+    var text = new StringBuilder("node");
+    text.append(pair("name", node)).append(pair("config", configHash));
+    text.append(pair("ipvs", ipvs)).append(pair("problem", problem)).append('\n');
+    for (Nic nic : interfaces) {
+      text.append("interface").append(pair("name", nic.name()));
+      text.append(pair("addresses", nic.addresses())).append('\n');
+    }
+    for (Address entry : addresses) {
+      text.append("address").append(pair("ip", entry.address()));
+      text.append(pair("state", entry.state())).append(pair("detail", entry.detail())).append('\n');
+    }
+    return Lines.text(FIRST_LINE, text);
+  }
+}
