@@ -54,6 +54,19 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart, String program
             .toArray(String[]::new));
   }
 
+  /** Changes these values of the release and keeps the others. Does not wait. */
+  void set(String... values) {
+    var _ =
+        run(
+            Duration.ofMinutes(3),
+            "upgrade",
+            RELEASE,
+            chart.toString(),
+            "--reset-then-reuse-values",
+            "--set",
+            String.join(",", values));
+  }
+
   /** Removes the chart. The CRDs stay. */
   void uninstall() {
     var _ = run(Duration.ofMinutes(3), "uninstall", RELEASE, "--wait", "--timeout", "2m");

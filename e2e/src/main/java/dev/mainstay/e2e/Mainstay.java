@@ -88,6 +88,14 @@ public final class Mainstay {
     return mainstay;
   }
 
+  /**
+   * Changes these values of the chart, keeps the others, and waits until every replica is ready.
+   */
+  public void set(String... values) {
+    new Helm(cluster, NAMESPACE).set(values);
+    replicas().awaitRolledOut();
+  }
+
   /** Removes the chart. The CRDs stay. */
   public void uninstall() {
     new Helm(cluster, NAMESPACE).uninstall();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A TLS connection that stays open for several requests or for a watch. */
 public final class HeldConnection implements AutoCloseable {
-  private static final SSLContext TLS = TlsAttempt.trustAll();
+  private static final SSLContext TLS = HttpAttempt.trustAll();
   private static final AtomicLong SERIAL = new AtomicLong();
 
   private final SSLSocket socket;
@@ -105,6 +105,6 @@ public final class HeldConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    TlsAttempt.closeQuietly(socket);
+    HttpAttempt.closeQuietly(socket);
   }
 }

@@ -144,7 +144,7 @@ public final class KubeadmCluster {
   }
 
   private boolean answers(String address) {
-    try (var attempt = new TlsAttempt(address, apiPort, "/version", ANSWER_LIMIT)) {
+    try (var attempt = new HttpAttempt(address, apiPort, true, "/version", ANSWER_LIMIT)) {
       return attempt.run() == null;
     }
   }

@@ -32,7 +32,7 @@ public final class OutageProbe implements AutoCloseable {
 
   private static final long ON_TIME_NANOS = 20_000_000;
 
-  private final TlsAttempt target;
+  private final HttpAttempt target;
   private final Duration pace;
   private final Duration timeout;
   private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
@@ -44,7 +44,7 @@ public final class OutageProbe implements AutoCloseable {
   private volatile @Nullable Instant lastFailure;
   private final Thread pacer;
 
-  private OutageProbe(TlsAttempt target, Duration pace, Duration timeout) {
+  private OutageProbe(HttpAttempt target, Duration pace, Duration timeout) {
     this.target = target;
     this.pace = pace;
     this.timeout = timeout;
@@ -67,6 +67,8 @@ public final class OutageProbe implements AutoCloseable {
     // Anonymous users may request /version, and the server answers it with almost no CPU time. For
     // /livez it runs thirty checks. At 200 requests per second that would overload a small machine.
     private String path = "/version";
+
+    private boolean secure = true;
 
     private Builder(String address, int port) {
       this.address = address;
@@ -103,6 +105,12 @@ public final class OutageProbe implements AutoCloseable {
       return this;
     }
 
+    /** Speaks HTTP without TLS. */
+    public Builder withoutTls() {
+      this.secure = false;
+      return this;
+    }
+
     /** Sets the requested path. The status of a good answer is 200. */
     public Builder path(String value) {
       this.path = value;
@@ -118,7 +126,7 @@ public final class OutageProbe implements AutoCloseable {
      * @throws LabException if there are no 100 good attempts in a row within a minute
      */
     public OutageProbe start() {
-      var attempt = new TlsAttempt(address, port, path, timeout);
+      var attempt = new HttpAttempt(address, port, secure, path, timeout);
       // The first attempts are slow, because the Java code is not compiled yet. At the full pace,
       // more and more of them would wait on a busy machine.
       long end = System.nanoTime() + WARM_UP_LIMIT.toNanos();

@@ -29,21 +29,22 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes attempts on one target. Each one opens a connection with a full handshake for one request.
+ * Makes attempts on one target. Each one opens a connection for one request. With TLS it makes a
+ * full handshake.
  */
-final class TlsAttempt implements AutoCloseable {
+final class HttpAttempt implements AutoCloseable {
   private final InetSocketAddress address;
   private final byte[] request;
   private final Duration timeout;
-  private final SSLContext tls;
+  private final @Nullable SSLContext tls;
   private final AtomicLong serial = new AtomicLong();
   // This limits the whole attempt. A time-out for each read would not stop a slow handshake.
   private final ScheduledThreadPoolExecutor deadlines = new ScheduledThreadPoolExecutor(1);
 
-  TlsAttempt(String host, int port, String path, Duration timeout) {
+  HttpAttempt(String host, int port, boolean secure, String path, Duration timeout) {
     this.address = new InetSocketAddress(host, port);
     this.timeout = timeout;
-    this.tls = trustAll();
+    this.tls = secure ? trustAll() : null;
     this.request =
         "GET %s HTTP/1.1\r\nHost: %s:%d\r\nUser-Agent: outage-probe\r\nConnection: close\r\n\r\n"
             .formatted(path, host, port)
@@ -79,25 +80,32 @@ final class TlsAttempt implements AutoCloseable {
   private @Nullable Failure exchange(Socket socket) throws IOException {
     socket.setTcpNoDelay(true);
     socket.connect(address, Math.toIntExact(timeout.toMillis()));
+    if (tls == null) {
+      return ask(socket);
+    }
     // Each connection uses a new name, so that no earlier TLS session is resumed. A client that
     // lost its server also needs a full handshake.
     String peer = "probe-" + serial.incrementAndGet();
     try (SSLSocket secure =
         (SSLSocket) tls.getSocketFactory().createSocket(socket, peer, address.getPort(), true)) {
       secure.startHandshake();
-      secure.getOutputStream().write(request);
-      secure.getOutputStream().flush();
-      var reader =
-          new BufferedReader(
-              new InputStreamReader(secure.getInputStream(), StandardCharsets.US_ASCII));
-      String status = reader.readLine();
-      if (status == null) {
-        throw new EOFException("closed before the answer");
-      }
-      return status.startsWith("HTTP/1.1 200") || status.startsWith("HTTP/1.1 401")
-          ? null
-          : Failure.HTTP_STATUS;
+      return ask(secure);
     }
+  }
+
+  private @Nullable Failure ask(Socket socket) throws IOException {
+    socket.getOutputStream().write(request);
+    socket.getOutputStream().flush();
+    var reader =
+        new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+    String status = reader.readLine();
+    if (status == null) {
+      throw new EOFException("closed before the answer");
+    }
+    return status.startsWith("HTTP/1.1 200") || status.startsWith("HTTP/1.1 401")
+        ? null
+        : Failure.HTTP_STATUS;
   }
 
   static Failure kind(IOException e) {

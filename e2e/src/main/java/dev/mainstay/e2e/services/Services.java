@@ -1,0 +1,126 @@
+package dev.mainstay.e2e.services;
+
+import static dev.mainstay.e2e.services.Pools.LIMIT;
+import static dev.mainstay.e2e.services.Pools.PAUSE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.lab.ExecResult;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.Waiting;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** The Services of one namespace in a lab cluster. */
+public record Services(KubeadmCluster cluster, String namespace) {
+  public static final String ASSIGNED = "mainstay.dev/AddressAssigned";
+  public static final String HELD = "mainstay.dev/AddressHeld";
+
+  /** Those of the namespace "default". */
+  public Services(KubeadmCluster cluster) {
+    this(cluster, "default");
+  }
+
+  /** Creates or changes Services with one call of kubectl. Does not wait. */
+  public void apply(WebService... services) {
+    cluster.apply(Stream.of(services).map(s -> s.yaml(namespace)).collect(Collectors.joining()));
+  }
+
+  /** Creates a Service, waits until it has an address, and returns that. */
+  public String serve(WebService service) {
+    apply(service);
+    return awaitAddress(service.name());
+  }
+
+  /** Sends a merge patch. The result says whether the API server accepted it. */
+  public ExecResult patch(String name, String patch) {
+    return cluster.kubectl("patch", "service", name, "-n", namespace, "--type=merge", "-p", patch);
+  }
+
+  /** Deletes those of these Services that exist. */
+  public void delete(String... names) {
+    String[] delete = {"delete", "service", "-n", namespace, "--ignore-not-found"};
+    cluster
+        .kubectl(Stream.of(delete, names).flatMap(Stream::of).toArray(String[]::new))
+        .orThrow("delete services");
+  }
+
+  public JsonNode get(String name) {
+    return read("services/" + name);
+  }
+
+  /** Returns the address in the status of a Service, or "" if it is pending. */
+  public String address(String name) {
+    return address(get(name));
+  }
+
+  private static String address(JsonNode service) {
+    return service.at("/status/loadBalancer/ingress/0/ip").asText();
+  }
+
+  public String awaitAddress(String name) {
+    return address(await(name, "has an address", s -> !address(s).isEmpty()));
+  }
+
+  /** Waits until a condition of a Service has this reason, and returns its message. */
+  public String awaitReason(String name, String type, String reason) {
+    JsonNode service =
+        await(
+            name,
+            "has " + type + " with " + reason,
+            s -> condition(s, type).path("reason").asText().equals(reason));
+    return condition(service, type).path("message").asText();
+  }
+
+  /**
+   * Waits until a Service has no address, and both its condition and an Event give this reason.
+   * Returns the condition's message.
+   */
+  public String awaitPending(String name, String reason) {
+    String message = awaitReason(name, ASSIGNED, reason);
+    var _ = await(name, "has no address", s -> address(s).isEmpty());
+    awaitEvent(name, reason, "");
+    return message;
+  }
+
+  /** Waits until {@code reached} accepts the Service, and returns it. */
+  public JsonNode await(String name, String what, Predicate<JsonNode> reached) {
+    return Waiting.untilSeen(
+        "Service " + name + " " + what, LIMIT, PAUSE, () -> get(name), reached);
+  }
+
+  /** Returns a missing node if the Service does not have the condition. */
+  public static JsonNode condition(JsonNode service, String type) {
+    return Conditions.find(service.path("status"), type);
+  }
+
+  /** Waits until a Service has an Event with this reason whose message contains this text. */
+  public void awaitEvent(String name, String reason, String text) {
+    var _ =
+        Waiting.untilSeen(
+            "Service %s has an Event %s with \"%s\"".formatted(name, reason, text),
+            LIMIT,
+            PAUSE,
+            () -> events(name),
+            events ->
+                events.stream().anyMatch(e -> e.startsWith(reason + ": ") && e.contains(text)));
+  }
+
+  /** Returns "reason: message" for each Event of a Service, and of earlier ones with its name. */
+  public List<String> events(String name) {
+    JsonNode list =
+        read("events?fieldSelector=involvedObject.kind=Service,involvedObject.name=" + name);
+    return StreamSupport.stream(list.path("items").spliterator(), false)
+        .map(event -> event.path("reason").asText() + ": " + event.path("message").asText())
+        .toList();
+  }
+
+  private JsonNode read(String path) {
+    return cluster
+        .kubectl("get", "--raw", "/api/v1/namespaces/" + namespace + "/" + path)
+        .json("get " + path);
+  }
+}
