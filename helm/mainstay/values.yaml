@@ -52,6 +52,13 @@ kubernetesService:
   # tokens. Only a ControlPlaneEndpoint with kubernetesService: VirtualIP needs it.
   enabled: false
 
+addressPools:
+  # Lets an AddressPool give addresses to Services of type LoadBalancer. The operator may then read all
+  # Services and write their status. See docs/services.md.
+  enabled: false
+  # Also serves Services without a loadBalancerClass. No other load balancer may then serve them.
+  servicesWithoutClass: false
+
 imagePullSecrets: []
 
 # On every object of the chart; the annotations not on the CRDs.

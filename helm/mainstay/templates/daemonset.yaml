@@ -143,6 +143,9 @@ spec:
         {{- if (.Values.backup).enabled }}
         - {name: MAINSTAY_BACKUP, value: {{ include "mainstay.backup" . | quote }}}
         {{- end }}
+        {{- if (.Values.addressPools).enabled }}
+        - {name: MAINSTAY_ADDRESS_POOLS, value: {{ if .Values.addressPools.servicesWithoutClass }}all{{ else }}class{{ end }}}
+        {{- end }}
         - {name: MAINSTAY_LOG_LEVEL, value: {{ $operator.logLevel }}}
         # glibc's default is eight arenas per core, and their slack counts as RSS. Few threads of a JVM
         # allocate there at the same time.

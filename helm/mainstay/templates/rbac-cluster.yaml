@@ -1,4 +1,4 @@
-# All that the operator may do outside two namespaces. It writes status and one finalizer here.
+# All that the operator may do outside two namespaces. It writes only status, finalizers and Events here.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -30,6 +30,38 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [servicecidrs]
   verbs: [list]
+{{- if (.Values.addressPools).enabled }}
+# Patch: the finalizer that keeps a pool while Services have its addresses.
+- apiGroups: [mainstay.dev]
+  resources: [addresspools]
+  verbs: [get, list, watch, patch]
+# Server-side apply of what was observed.
+- apiGroups: [mainstay.dev]
+  resources: [addresspools/status]
+  verbs: [patch]
+# Which Services ask for an address, and their ports. Their spec and metadata are never written.
+- apiGroups: [""]
+  resources: [services]
+  verbs: [get, list, watch]
+# The address of a Service, and its conditions. kube-proxy forwards what is written here.
+- apiGroups: [""]
+  resources: [services/status]
+  verbs: [patch]
+# The Events of a Service are kept in its namespace.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [create]
+# Whether the definition is older than the operator.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [addresspools.mainstay.dev]
+  verbs: [get]
+# A Service gets the address of an endpoint only while this policy protects the control plane's ports.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingadmissionpolicies, validatingadmissionpolicybindings]
+  resourceNames: [mainstay-reserved-ports]
+  verbs: [get]
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -54,5 +86,5 @@ metadata:
   {{- include "mainstay.metadataWith" (dict "root" . "labels" (dict "rbac.authorization.k8s.io/aggregate-to-view" "true")) | nindent 2 }}
 rules:
 - apiGroups: [mainstay.dev]
-  resources: [controlplaneendpoints, etcdtopologies]
+  resources: [controlplaneendpoints, etcdtopologies, addresspools]
   verbs: [get, list, watch]

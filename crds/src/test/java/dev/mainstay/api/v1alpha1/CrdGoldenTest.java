@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The committed CRDs, in this module and in the chart, are the ones generated from the records.
@@ -38,7 +39,7 @@ class CrdGoldenTest {
       List.of(Path.of("generated"), Path.of("../helm/mainstay/files/crds"));
 
   static Stream<Class<?>> kinds() {
-    return Stream.of(ControlPlaneEndpoint.class, EtcdTopology.class);
+    return Stream.of(ControlPlaneEndpoint.class, EtcdTopology.class, AddressPool.class);
   }
 
   @ParameterizedTest
@@ -114,9 +115,12 @@ class CrdGoldenTest {
     assertThat(unbounded).isEmpty();
   }
 
-  /** A rule that looks at the old object would refuse corrections that the status asks for. */
+  /**
+   * A rule that looks at the old object would refuse corrections that the status asks for. A pool
+   * has one, against a change between ranges and an endpoint, which no status asks for.
+   */
   @ParameterizedTest
-  @MethodSource("kinds")
+  @ValueSource(classes = {ControlPlaneEndpoint.class, EtcdTopology.class})
   void everySpecThatCanBeCreatedCanReplaceAnother(Class<?> kind) {
     assertThat(GENERATED.resolve(CustomResource.getCRDName(kind) + "-v1.yml"))
         .content()

@@ -79,6 +79,26 @@ class ChartRbacTest {
         .containsExactlyInAnyOrder("mainstay-system: /pods create", "kube-system: /pods get");
   }
 
+  @Test
+  void addressPoolsWriteNothingOfAServiceButItsStatus() {
+    // When
+    List<JsonNode> enabled = Chart.render(Map.of("addressPools.enabled", true));
+
+    // Then
+    assertThat(granted(enabled))
+        .containsAll(ALLOWED)
+        .filteredOn(right -> !ALLOWED.contains(right))
+        .containsExactly(
+            "cluster: mainstay.dev/addresspools get,list,watch,patch",
+            "cluster: mainstay.dev/addresspools/status patch",
+            "cluster: /services get,list,watch",
+            "cluster: /services/status patch",
+            "cluster: /events create",
+            "cluster: apiextensions.k8s.io/customresourcedefinitions[addresspools.mainstay.dev] get",
+            "cluster: admissionregistration.k8s.io/validatingadmissionpolicies[mainstay-reserved-ports] get",
+            "cluster: admissionregistration.k8s.io/validatingadmissionpolicybindings[mainstay-reserved-ports] get");
+  }
+
   private static List<String> granted(List<JsonNode> objects) {
     return Stream.of("ClusterRole", "Role")
         .flatMap(kind -> Chart.ofKind(objects, kind).stream())
@@ -98,7 +118,7 @@ class ChartRbacTest {
   }
 
   @Test
-  void whoeverMayViewTheClusterMayReadBothResources() {
+  void whoeverMayViewTheClusterMayReadTheResources() {
     // When
     Stream<JsonNode> roles =
         Chart.ofKind(objects, "ClusterRole").stream()
@@ -111,7 +131,8 @@ class ChartRbacTest {
     assertThat(roles.flatMap(ChartRbacTest::rights))
         .containsExactly(
             "cluster: mainstay.dev/controlplaneendpoints get,list,watch",
-            "cluster: mainstay.dev/etcdtopologies get,list,watch");
+            "cluster: mainstay.dev/etcdtopologies get,list,watch",
+            "cluster: mainstay.dev/addresspools get,list,watch");
   }
 
   @Test

@@ -35,6 +35,8 @@ class ChartTest {
                 true,
                 "dashboards.enabled",
                 true,
+                "addressPools.enabled",
+                true,
                 "crds.enabled",
                 false));
 
@@ -76,6 +78,8 @@ class ChartTest {
           etcd.certificates.hostPath,         /etc/../root
           etcd.certificates.key,              ../ca.key
           etcd.secrets[0],                    ../token
+          addressPools.enabled,               maybe
+          addressPools.addresses,             x
           alerts.enabled,                     maybe
           alerts.rules,                       x
           alerts.labels,                      release
@@ -105,7 +109,7 @@ class ChartTest {
     List<JsonNode> crds = Chart.ofKind(Chart.render(Map.of()), "CustomResourceDefinition");
 
     // Then
-    assertThat(crds).hasSize(2);
+    assertThat(crds).hasSize(3);
     for (JsonNode crd : crds) {
       String name = crd.at("/metadata/name").asText();
       var metadata = (ObjectNode) crd.path("metadata");

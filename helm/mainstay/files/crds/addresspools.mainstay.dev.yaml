@@ -1,0 +1,279 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: addresspools.mainstay.dev
+spec:
+  group: mainstay.dev
+  names:
+    kind: AddressPool
+    categories:
+    - mainstay
+    plural: addresspools
+    shortNames:
+    - addrpool
+    singular: addresspool
+  scope: Cluster
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.used
+      name: Used
+      priority: 0
+      type: integer
+    - jsonPath: .status.free
+      name: Free
+      priority: 0
+      type: integer
+    - jsonPath: .status.readyNodes
+      name: Nodes
+      priority: 0
+      type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: Ready
+      priority: 0
+      type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: Reason
+      priority: 0
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      priority: 0
+      type: date
+    - jsonPath: .status.probe.time
+      name: Observed
+      priority: 0
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              addresses:
+                description: "Free addresses of a subnet of the nodes, at most 64 in all. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 192.0.2.224/28. An address that is taken out stays with its Service."
+                items:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+              autoAssign:
+                default: true
+                description: Whether a Service that asks for no pool and no address may get one from this pool.
+                type: boolean
+              controlPlaneEndpoint:
+                description: "Name of a ControlPlaneEndpoint. The pool then offers the free ports of its virtual IPs to Services with externalTrafficPolicy Cluster, and has no addresses of its own."
+                maxLength: 40
+                minLength: 1
+                pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                type: string
+              failover:
+                default:
+                  profile: Balanced
+                description: How fast another node takes an address.
+                properties:
+                  profile:
+                    default: Balanced
+                    description: "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead node is replaced after three to four of them."
+                    enum:
+                    - Balanced
+                    - Fast
+                    - Relaxed
+                    type: string
+                type: object
+              interface:
+                description: Network interface that carries the addresses on every node. Without it each node uses the interface whose subnet holds the address.
+                maxLength: 15
+                minLength: 1
+                pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$"
+                type: string
+              namespaces:
+                description: "Namespaces whose Services may get an address. Without it, all. A Service that has an address keeps it."
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+                  type: string
+                maxItems: 64
+                type: array
+              nodeSelector:
+                description: "Nodes that may hold the addresses, at most 8; workers too. Without it, all nodes. With controlPlaneEndpoint, the nodes of that endpoint count."
+                properties:
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      pattern: "^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$"
+                      type: string
+                    description: "Labels that a node must have, with exactly these values."
+                    maxProperties: 8
+                    minProperties: 1
+                    type: object
+                required:
+                - matchLabels
+                type: object
+            type: object
+            x-kubernetes-validations:
+            - message: "set either spec.addresses, for example [192.0.2.200-192.0.2.231], or spec.controlPlaneEndpoint. For both, make two pools."
+              rule: has(self.addresses) != has(self.controlPlaneEndpoint)
+            - message: a pool cannot change between spec.addresses and spec.controlPlaneEndpoint. Make another pool.
+              rule: has(self.addresses) == has(oldSelf.addresses)
+            - message: "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it out."
+              rule: '!has(self.interface) || self.interface != ''lo'''
+          status:
+            default:
+              observedGeneration: -1
+            properties:
+              addresses:
+                description: The addresses in use.
+                items:
+                  properties:
+                    address:
+                      description: The address.
+                      maxLength: 45
+                      minLength: 2
+                      type: string
+                    backups:
+                      description: Nodes that would take it over.
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 64
+                      type: array
+                    holder:
+                      description: Node that has it; missing if none or several do.
+                      maxLength: 253
+                      type: string
+                    services:
+                      description: "Its first 32 Services, as namespace/name."
+                      items:
+                        maxLength: 127
+                        type: string
+                      maxItems: 32
+                      type: array
+                  required:
+                  - address
+                  - services
+                  type: object
+                maxItems: 255
+                type: array
+                x-kubernetes-list-map-keys:
+                - address
+                x-kubernetes-list-type: map
+              conditions:
+                description: docs/services.md explains them.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: When status last changed.
+                      maxLength: 40
+                      minLength: 1
+                      type: string
+                    message:
+                      description: "Why, and what to do, for people."
+                      maxLength: 2048
+                      type: string
+                    observedGeneration:
+                      description: Generation of the resource that it was computed for.
+                      maximum: 9.007199254740991E15
+                      minimum: 0.0
+                      type: integer
+                    reason:
+                      description: "Why, as one word for programs."
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    status:
+                      description: "Whether it holds. Unknown: nobody could find out."
+                      pattern: ^(True|False|Unknown)$
+                      type: string
+                    type:
+                      description: "What the condition is about, for example Ready."
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              free:
+                description: Addresses that a new Service can get.
+                maximum: 255.0
+                minimum: 0.0
+                type: integer
+              nodes:
+                description: The nodes that run the pool's agent.
+                items:
+                  properties:
+                    address:
+                      description: Its InternalIP.
+                      maxLength: 45
+                      type: string
+                    name:
+                      description: Name of the Node.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    problem:
+                      description: Why it cannot.
+                      maxLength: 512
+                      type: string
+                    ready:
+                      description: Whether it can hold addresses now.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: Generation of the resource that this status is about; -1 before the first reconcile.
+                maximum: 9.007199254740991E15
+                minimum: -1.0
+                type: integer
+              probe:
+                description: The observation that this status is based on.
+                properties:
+                  time:
+                    description: Renewed each minute. Do not trust a status that is older than three minutes.
+                    maxLength: 40
+                    type: string
+                required:
+                - time
+                type: object
+              readyNodes:
+                description: "Nodes that can hold addresses now, of the nodes selected."
+                maxLength: 16
+                type: string
+              statusPort:
+                description: Port on which the pool's agents report.
+                maximum: 65535.0
+                minimum: 1.0
+                type: integer
+              used:
+                description: Addresses that a Service has.
+                maximum: 255.0
+                minimum: 0.0
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: "metadata.name is longer than 40 characters, and the names of the operands are made from it. Choose a shorter one."
+          rule: self.metadata.name.size() <= 40
+    served: true
+    storage: true
+    subresources:
+      status: {}
