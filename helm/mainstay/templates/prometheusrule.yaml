@@ -265,6 +265,34 @@ groups:
       summary: A node does not have the newest configuration of ControlPlaneEndpoint {{ "{{ $labels.name }}" }}.
       description: The roll-out waits for something. The condition ConfigurationApplied names the node or the reason.
       runbook_url: {{ $docs }}/alerts.md#mainstayconfigurationnotapplied
+- name: mainstay-pool
+  rules:
+  # The address of an endpoint always counts as free, because any number of Services may share it.
+  - alert: MainstayPoolFull
+    expr: max by (pool) (mainstay_pool_addresses{state="free"}) == 0 and max by (pool) (mainstay_pool_addresses{state="used"}) > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: AddressPool {{ "{{ $labels.pool }}" }} has no free address.
+      description: The next Service that needs an address of this pool stays pending. Add addresses to spec.addresses, or let Services share one.
+      runbook_url: {{ $docs }}/alerts.md#mainstaypoolfull
+  # With the policy Local, the address of a new Service has no holder until its first pod is ready.
+  - alert: MainstayPoolAddressWithoutHolder
+    expr: max by (pool, address) (mainstay_pool_address_holders) == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: No node that reports has the address {{ "{{ $labels.address }}" }} of AddressPool {{ "{{ $labels.pool }}" }}.
+      description: Its Services do not answer there. With externalTrafficPolicy Local, this includes a Service without a ready pod on a node of the pool. The Service's condition mainstay.dev/AddressHeld has the cause.
+      runbook_url: {{ $docs }}/alerts.md#mainstaypooladdresswithoutholder
+  - alert: MainstayPoolAddressWithSeveralHolders
+    expr: max by (pool, address) (mainstay_pool_address_holders) > 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: Several nodes have the address {{ "{{ $labels.address }}" }} of AddressPool {{ "{{ $labels.pool }}" }}.
+      description: They cannot hear each other, so connections go to one or the other. Check IP protocol 112 between the nodes of the pool, in both directions.
+      runbook_url: {{ $docs }}/alerts.md#mainstaypooladdresswithseveralholders
 - name: mainstay-operator
   rules:
   - alert: MainstayAPIUnreachable
@@ -290,7 +318,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} waits for a change by a person ({{ "{{ $labels.reason }}" }}).
-      description: The operator does nothing more with it until then. The condition Stalled says what to change.
+      description: The operator cannot repair this by itself. The condition Stalled says what to change.
       runbook_url: {{ $docs }}/alerts.md#mainstayresourcestalled
   - alert: MainstayResourcePaused
     expr: max by (kind, name, reason) (mainstay_condition{type="Paused",status="True"}) == 1
