@@ -1,5 +1,5 @@
-# Without this, Argo CD shows every ControlPlaneEndpoint and EtcdTopology as healthy, also while the
-# address is dead. Add it to the ConfigMap of your installation:
+# Without this, Argo CD shows every resource of Mainstay as healthy, also while the address is dead.
+# Add it to the ConfigMap of your installation:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file health.yaml
 data:
   resource.customizations.health.mainstay.dev_ControlPlaneEndpoint: &health |
@@ -13,6 +13,10 @@ data:
     local conditions = {}
     for _, condition in ipairs(obj.status.conditions) do
       conditions[condition.type] = condition
+    end
+    -- A Service with one pod has no backup. That is its owner's choice, and no fault of the pool.
+    if obj.kind == "AddressPool" then
+      conditions["FaultTolerant"] = nil
     end
     -- A dead address comes before a pause or a roll-out. A new endpoint has no `failover` yet.
     local available = conditions["Available"]
@@ -37,3 +41,4 @@ data:
     end
     return { status = "Progressing", message = "Not known yet" }
   resource.customizations.health.mainstay.dev_EtcdTopology: *health
+  resource.customizations.health.mainstay.dev_AddressPool: *health

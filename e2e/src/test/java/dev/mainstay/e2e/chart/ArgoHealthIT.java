@@ -67,6 +67,26 @@ class ArgoHealthIT {
     assertThat(Checks.argoHealth(script(), etcd("False"))).isEqualTo("Degraded");
   }
 
+  @ParameterizedTest(name = "Ready {0}, {1} {2}: {3}")
+  @CsvSource({
+    "True, FaultTolerant, False, Healthy",
+    "False, Reconciling, True, Progressing",
+    "False, Stalled, True, Degraded",
+    "False, Available, False, Degraded"
+  })
+  void poolNeedsNoBackupToBeHealthy(String ready, String type, String status, String health)
+      throws IOException {
+    // Given
+    String object =
+        """
+        {"kind": "AddressPool", "metadata": {"generation": 1}, "status": {"observedGeneration": 1,
+          "conditions": [{"type": "Ready", "status": "%s"}, {"type": "%s", "status": "%s"}]}}"""
+            .formatted(ready, type, status);
+
+    // Then
+    assertThat(Checks.argoHealth(script(), object)).isEqualTo(health);
+  }
+
   private static String etcd(String alarmsClear) {
     return """
     {"metadata": {"generation": 1}, "status": {"observedGeneration": 1, "conditions": [
@@ -80,8 +100,8 @@ class ArgoHealthIT {
         Serialization.unmarshal(
             Files.readString(Path.of("../gitops/argo-cd/health.yaml")), new TypeReference<>() {});
     Collection<String> scripts = config.getOrDefault("data", Map.of()).values();
-    assertThat(scripts).hasSize(2);
-    assertThat(Set.copyOf(scripts)).as("the same for both kinds").hasSize(1);
+    assertThat(scripts).hasSize(3);
+    assertThat(Set.copyOf(scripts)).as("the same for all kinds").hasSize(1);
     return scripts.iterator().next();
   }
 }
