@@ -65,7 +65,7 @@ class K3sE2E {
   }
 
   @Test
-  void bothKindsAreEstablished() {
+  void allKindsAreEstablished() {
     // When
     List<String> names =
         client.apiextensions().v1().customResourceDefinitions().list().getItems().stream()
@@ -74,12 +74,17 @@ class K3sE2E {
             .toList();
 
     // Then
-    assertThat(names).contains("controlplaneendpoints.mainstay.dev", "etcdtopologies.mainstay.dev");
+    assertThat(names)
+        .contains(
+            "controlplaneendpoints.mainstay.dev",
+            "etcdtopologies.mainstay.dev",
+            "addresspools.mainstay.dev");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "more/address-pool.yaml",
         "more/all-fields.yaml",
         "more/two-virtual-ips.yaml",
         "more/kubernetes-service.yaml",

@@ -23,6 +23,8 @@ final class ClusterDump {
       List.of(
           "controlplaneendpoints",
           "etcdtopologies",
+          "addresspools",
+          "services",
           "nodes",
           "pods",
           "daemonsets",
