@@ -48,6 +48,14 @@ public final class ConnectionPool {
    */
   public Optional<String> page(
       InetSocketAddress server, String path, String headers, Duration patience) {
+    return answer(server, path, headers, patience)
+        .filter(complete -> complete.status() == 200)
+        .map(HttpConnection.Answer::body);
+  }
+
+  /** Like {@link #page}, but returns an answer with any status. */
+  public Optional<HttpConnection.Answer> answer(
+      InetSocketAddress server, String path, String headers, Duration patience) {
     String request =
         "GET " + path + " HTTP/1.1\r\nHost: " + server.getHostString() + "\r\n" + headers + "\r\n";
     long end = nanos.getAsLong() + patience.toNanos();
@@ -56,10 +64,7 @@ public final class ConnectionPool {
     Optional<HttpConnection.Answer> answer =
         kept == null ? Optional.empty() : ask(server, kept.connection(), request, end);
     // The server may have restarted since the last request. Then a new connection works.
-    return answer
-        .or(() -> opened(server, end).flatMap(fresh -> ask(server, fresh, request, end)))
-        .filter(complete -> complete.status() == 200)
-        .map(HttpConnection.Answer::body);
+    return answer.or(() -> opened(server, end).flatMap(fresh -> ask(server, fresh, request, end)));
   }
 
   private Optional<HttpConnection> opened(InetSocketAddress server, long end) {
