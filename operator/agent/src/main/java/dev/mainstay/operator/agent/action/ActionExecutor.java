@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.action;
 
+import dev.mainstay.operator.agent.node.Host;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out what the rules decide. */
-public record ActionExecutor(Machine machine) {
+public record ActionExecutor(Host machine) {
   private static final int ANNOUNCEMENTS = 3;
   private static final int PAUSE_MILLIS = 20;
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
+import dev.mainstay.operator.agent.kernel.NftRules;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
@@ -108,6 +109,15 @@ public final class LocalNode implements Node {
       return NatChains.read();
     } catch (IOException e) {
       return List.of(); // nft fails for the same cause, and its error is reported
+    }
+  }
+
+  @Override
+  public int nftRules(String table) {
+    try {
+      return NftRules.count(table);
+    } catch (IOException e) {
+      return 0; // nft fails for the same cause, and its error is reported
     }
   }
 

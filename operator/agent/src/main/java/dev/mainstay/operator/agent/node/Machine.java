@@ -9,7 +9,9 @@ import java.util.function.Consumer;
  * @param slot of the endpoint, which decides ports and names
  * @param log takes one line
  */
-public record Machine(Node node, RunFolder files, PortSlot slot, Time time, Consumer<String> log) {
+public record Machine(Node node, RunFolder files, PortSlot slot, Time time, Consumer<String> log)
+    implements Host {
+  @Override
   public void log(String line) {
     log.accept(line);
   }

@@ -31,6 +31,9 @@ public interface Node {
   /** The nat chains of all programs; empty if the kernel does not tell. */
   List<NatChain> natChains();
 
+  /** Number of rules in a table of nftables, of any family; 0 if the kernel does not tell. */
+  int nftRules(String table);
+
   /** {@code name}: as the command kill understands it. */
   void signal(long pid, String name);
 

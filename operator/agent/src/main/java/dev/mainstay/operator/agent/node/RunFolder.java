@@ -181,16 +181,20 @@ public final class RunFolder {
     Map<IpAddress, VrrpState> states = new TreeMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("vrrp"))) {
       for (Path file : files) {
-        String[] words = String.valueOf(read(file)).strip().split(" ", 2);
-        if (words.length == 2) {
-          IpAddress.parse(file.getFileName().toString())
-              .ifPresent(ip -> states.put(ip, new VrrpState(words[0], words[1].strip())));
-        }
+        IpAddress.parse(file.getFileName().toString())
+            .ifPresent(address -> states.computeIfAbsent(address, this::state));
       }
     } catch (IOException e) {
       return states; // the entrypoint has just removed them
     }
     return states;
+  }
+
+  /** Null if keepalived has reported none. */
+  public @Nullable VrrpState state(IpAddress address) {
+    String line = read(folder.resolve("vrrp").resolve(address.toString()));
+    String[] words = String.valueOf(line).strip().split(" ", 2);
+    return words.length == 2 ? new VrrpState(words[0], words[1].strip()) : null;
   }
 
   /** Writes the file as a whole, or in place if there is no room for a second one. */
@@ -214,10 +218,7 @@ public final class RunFolder {
     }
   }
 
-  /**
-   * Tells keepalived whether the node has lost a source address. Returns whether that is news. The
-   * file is changed in place, so it needs no room and is never empty.
-   */
+  /** Tells keepalived whether the node has lost a source address. Returns whether that is news. */
   public boolean sourceLost(IpAddress address, boolean lost) throws IOException {
     Path file = folder.resolve("source-" + address);
     String before = read(file);
@@ -229,7 +230,8 @@ public final class RunFolder {
     return lost || before != null;
   }
 
-  private static void overwrite(Path file, String text) throws IOException {
+  /** Changes a file in place, so it needs no room and is never empty. */
+  public static void overwrite(Path file, String text) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE)) {
       channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)), 0);

@@ -1,8 +1,6 @@
 package dev.mainstay.operator.agent.pages;
 
-import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,8 +11,7 @@ import java.util.stream.Stream;
  * The pages of one node. Only clients on the node itself and clients with the token may read status
  * and metrics.
  */
-public final class NodePages {
-  private static final String BEARER = "Bearer ";
+public final class NodePages implements Pages {
 
   private final String node;
   private final Supplier<String> metrics;
@@ -61,7 +58,8 @@ public final class NodePages {
     content = next;
   }
 
-  Page answer(Request request, IpAddress source) {
+  @Override
+  public Page answer(Request request, IpAddress source) {
     return switch (request.path()) {
       case "/healthz" -> Page.text(200, "ok\n");
       case "/whoami" -> Page.text(200, node + "\n");
@@ -70,13 +68,9 @@ public final class NodePages {
               ? Page.text(200, content.backends() + "\n")
               : Page.text(503, "no ready API server\n");
       case "/status", "/metrics", "/metrics/lb-a", "/metrics/lb-b" ->
-          source.inet().isLoopbackAddress() || accepts(request.authorization())
+          Tokens.admit(request, source, content.digests())
               ? guarded(request.path())
-              : new Page(
-                  401,
-                  "text/plain",
-                  "WWW-Authenticate: Bearer\r\n",
-                  "the token of Secret mainstay-status-token is needed\n");
+              : Tokens.NEEDED;
       case "/clients" -> clients(request.authorization(), source);
       default -> Page.text(404, "no such page\n");
     };
@@ -106,15 +100,5 @@ public final class NodePages {
                   200, "application/json", "Cache-Control: no-store\r\n", content.status() + "\n")
               : Page.text(503, "no status from the agent yet\n");
     };
-  }
-
-  /** Compares digests, because the node does not know the tokens themselves. */
-  private boolean accepts(String authorization) {
-    if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      return false;
-    }
-    String token = authorization.substring(BEARER.length()).strip();
-    String digest = ConfigHash.sha256(token.getBytes(StandardCharsets.ISO_8859_1));
-    return content.digests().contains(digest);
   }
 }

@@ -49,7 +49,7 @@ public final class PageServer implements AutoCloseable {
   private static final InetAddress KUBELET = InetAddress.ofLiteral("127.0.0.1");
 
   private final ServerSocket server;
-  private final NodePages pages;
+  private final Pages pages;
   private final LongSupplier millis;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
@@ -76,7 +76,7 @@ public final class PageServer implements AutoCloseable {
   }
 
   /** Binds the port at once, and throws IOException if it is taken. */
-  public PageServer(InetSocketAddress at, NodePages pages, LongSupplier millis) throws IOException {
+  public PageServer(InetSocketAddress at, Pages pages, LongSupplier millis) throws IOException {
     this.pages = pages;
     this.millis = millis;
     // IPv4 only: a kernel without IPv6 has no socket for both.

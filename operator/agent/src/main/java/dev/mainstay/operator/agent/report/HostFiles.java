@@ -22,6 +22,10 @@ public record HostFiles(Path tokens, Path kubelet) {
 
   /** Without the file, nobody from another host may read the status. */
   public List<String> acceptedTokens() {
+    return acceptedTokens(tokens);
+  }
+
+  public static List<String> acceptedTokens(Path tokens) {
     String text = RunFolder.read(tokens);
     return text == null || text.isBlank() ? List.of() : List.of(SPACE.split(text.strip(), -1));
   }

@@ -6,7 +6,6 @@ import dev.mainstay.operator.agent.kernel.LinuxArp;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.LocalNode;
 import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.agent.pages.NodePages;
@@ -24,30 +23,23 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The process of the node agent. It runs until it is killed. Whatever fails is tried again, because
  * nobody else watches keepalived.
  */
 public final class AgentMain {
-  private static final long RETRY_MILLIS = 1000;
-
   /** Between two looks while the virtual IPs may soon pass from one program to the other. */
   private static final long WATCH_MILLIS = 250;
 
   /** A process that dies closes its files first, and still seems to run for a moment. */
   private static final long DYING_MILLIS = 1000;
 
-  private static final long STUCK_LOOK_MILLIS = 10_000;
-
-  /** With many addresses that are checked for other holders, a round may take a minute. */
-  private static final int STUCK_LOOKS = 12;
-
   /** Between two looks while keepalived waits for another program, or does not work. */
   private static final long LOOK_MILLIS = 100;
 
   private final AgentClock clock = new AgentClock();
+  private final Workers workers = new Workers(clock, this::log);
   private final String version;
   private final Machine machine;
   private final Agent agent;
@@ -57,9 +49,6 @@ public final class AgentMain {
   private final Figures figures;
   private final NodePages pages;
   private final Changes changes;
-
-  /** Number of rounds that have begun. */
-  private final AtomicLong rounds = new AtomicLong();
 
   /** When keepalived last closed its FIFO. */
   private volatile long closed = clock.millis();
@@ -116,39 +105,20 @@ public final class AgentMain {
     if (!System.getProperty("java.vm.info", "").contains("sharing")) {
       log("the AOT cache does not fit the JVM's options or files: a start takes longer");
     }
-    start("pages", this::serve);
-    start("states", this::readStates);
-    start("files", changes::watchFolders);
-    start("sources", sources::run);
-    start("rounds", this::endIfStuck);
+    workers.start("pages", this::serve);
+    workers.start("states", this::readStates);
+    workers.start("files", changes::watchFolders);
+    workers.start("sources", sources::run);
+    workers.watchRounds();
     round();
     log("ready %d ms after the start of the JVM".formatted(figures.ready()));
-    start("wake-up", deadConnections::wakeClients);
-    start("backends", deadConnections::watchBackends);
-    start("exclusions", deadConnections::watchExclusions);
+    workers.start("wake-up", deadConnections::wakeClients);
+    workers.start("backends", deadConnections::watchBackends);
+    workers.start("exclusions", deadConnections::watchExclusions);
     while (true) {
       pause();
       round();
     }
-  }
-
-  /**
-   * Ends the process if a command hangs, so that its container restarts it. Counts looks and not
-   * time, because the whole process may have been frozen.
-   */
-  private void endIfStuck() {
-    long seen = -1;
-    for (int same = 0; same < STUCK_LOOKS; ) {
-      clock.sleep(STUCK_LOOK_MILLIS);
-      same = rounds.get() == seen ? same + 1 : 0;
-      seen = rounds.get();
-    }
-    log("the last round has not ended for two minutes: the agent starts again");
-    Runtime.getRuntime().halt(1);
-  }
-
-  private interface Work {
-    void run() throws IOException;
   }
 
   /** The port may be in use for a while. The agent has to watch keepalived all the same. */
@@ -169,28 +139,8 @@ public final class AgentMain {
     }
   }
 
-  /** Starts a thread that begins again after a second if its work ends. */
-  private void start(String name, Work work) {
-    Thread.ofPlatform()
-        .daemon()
-        .name(name)
-        .start(
-            () -> {
-              var problems = new ProblemLog(this::log);
-              while (true) {
-                try {
-                  work.run();
-                } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                  // The last one also means that the node has no room for another process now.
-                  problems.report(name + ": " + e);
-                }
-                clock.sleep(RETRY_MILLIS);
-              }
-            });
-  }
-
   private void round() {
-    rounds.incrementAndGet();
+    workers.roundBegins();
     try {
       Agent.Findings found = agent.round();
       var others = arp.next(found.report(), machine.files().active().ipv4()::has, clock.millis());

@@ -10,16 +10,16 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Wakes the agent between two rounds. Safe for concurrent use. */
-final class Changes {
+public final class Changes {
   private final List<Path> folders;
   private final Semaphore told = new Semaphore(0);
 
-  Changes(Path... folders) {
+  public Changes(Path... folders) {
     this.folders = List.of(folders);
   }
 
   /** Returns true at once if something has changed, and false after the given time. */
-  boolean await(long millis) {
+  public boolean await(long millis) {
     try {
       boolean changed = told.tryAcquire(millis, TimeUnit.MILLISECONDS);
       return told.drainPermits() > 0 || changed;
@@ -29,7 +29,7 @@ final class Changes {
     }
   }
 
-  void tell() {
+  public void tell() {
     told.release();
   }
 
@@ -38,7 +38,7 @@ final class Changes {
    *
    * @throws IOException if the kernel allows no more watches; the next round sees the files anyway
    */
-  void watchFolders() throws IOException {
+  public void watchFolders() throws IOException {
     try (WatchService watch = folders.getFirst().getFileSystem().newWatchService()) {
       for (Path folder : folders) {
         folder.register(

@@ -32,16 +32,24 @@ public final class KeepalivedWatchdog {
   private static final long NEVER = -1;
 
   private final String label;
+  private final int askEveryMillis;
   private String fault = "";
   private long badSince = NEVER;
-  private long asked = -ASK_EVERY_MILLIS;
+  private long asked;
 
   /** When it was asked first without an answer since then. */
   private long unanswered = NEVER;
 
   /** {@code label}: of this endpoint's addresses. */
   public KeepalivedWatchdog(String label) {
+    this(label, ASK_EVERY_MILLIS);
+  }
+
+  /** For a keepalived with so many instances that its answer is costly. */
+  public KeepalivedWatchdog(String label, int askEveryMillis) {
     this.label = label;
+    this.askEveryMillis = askEveryMillis;
+    this.asked = -askEveryMillis;
   }
 
   /** Why keepalived cannot be trusted with the addresses; empty text if it can. */
@@ -110,7 +118,7 @@ public final class KeepalivedWatchdog {
    * asked nothing in the meantime.
    */
   private void ask(NodeSnapshot snapshot, List<Action> actions) {
-    if (snapshot.millis() - asked < ASK_EVERY_MILLIS) {
+    if (snapshot.millis() - asked < askEveryMillis) {
       return;
     }
     actions.add(new Signal(snapshot.keepalived().vrrp().pid(), ASK));

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.watchdog;
 
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Host;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /** Reads keepalived's notify FIFO and keeps the state of each virtual IP in a file. */
-public record NotifyFifoReader(Machine machine) {
+public record NotifyFifoReader(Host machine) {
   /** keepalived also reports events such as MASTER_RX_LOWER_PRI. */
   private static final Set<String> STATES = Set.of("MASTER", "BACKUP", "FAULT", "STOP");
 
@@ -45,7 +45,7 @@ public record NotifyFifoReader(Machine machine) {
   }
 
   private void remember(IpAddress address, String[] words) {
-    VrrpState before = machine.files().states().get(address);
+    VrrpState before = machine.files().state(address);
     if (before != null && before.name().equals(words[2])) {
       return;
     }

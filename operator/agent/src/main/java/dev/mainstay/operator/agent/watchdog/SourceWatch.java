@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import dev.mainstay.operator.agent.node.Host;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
@@ -22,18 +22,18 @@ import java.util.function.Consumer;
 public final class SourceWatch {
   private static final String PRIORITY = "10";
 
-  private final Machine machine;
+  private final Host machine;
   private final Node node;
   private final Consumer<List<Link>> listener;
   private final SourceLoss loss = new SourceLoss();
   private boolean excluded;
 
-  public SourceWatch(Machine machine) {
+  public SourceWatch(Host machine) {
     this(machine, links -> {});
   }
 
   /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
-  public SourceWatch(Machine machine, Consumer<List<Link>> listener) {
+  public SourceWatch(Host machine, Consumer<List<Link>> listener) {
     this.listener = listener;
     this.machine = machine;
     this.node = machine.node();

@@ -45,6 +45,12 @@ public final class FakeNode implements Node, Time {
 
   public final List<NatChain> natChains = new ArrayList<>();
 
+  /** What {@code nft -f} has loaded, in order. */
+  public final List<String> loaded = new ArrayList<>();
+
+  /** Number of rules in each table of nftables. */
+  public int rules;
+
   /** A command fails if its input has this text. */
   public String refusedInput = "\0";
 
@@ -84,6 +90,9 @@ public final class FakeNode implements Node, Time {
     String line = String.join(" ", command);
     if (input.contains(refusedInput)) {
       return new Output(1, "Error: Could not process rule: No such file or directory");
+    }
+    if (line.startsWith("nft -f")) {
+      loaded.add(input);
     }
     String failure =
         outputs.entrySet().stream()
@@ -135,6 +144,11 @@ public final class FakeNode implements Node, Time {
   @Override
   public List<NatChain> natChains() {
     return natChains;
+  }
+
+  @Override
+  public int nftRules(String table) {
+    return rules;
   }
 
   @Override

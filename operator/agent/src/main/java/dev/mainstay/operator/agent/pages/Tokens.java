@@ -1,0 +1,33 @@
+package dev.mainstay.operator.agent.pages;
+
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Who may read a guarded page: clients on the node itself, and clients with a token. */
+final class Tokens {
+  static final Page NEEDED =
+      new Page(
+          401,
+          "text/plain",
+          "WWW-Authenticate: Bearer\r\n",
+          "the token of Secret mainstay-status-token is needed\n");
+
+  private static final String BEARER = "Bearer ";
+
+  private Tokens() {}
+
+  /** Compares digests, because the node does not know the tokens themselves. */
+  static boolean admit(Request request, IpAddress source, List<String> digests) {
+    if (source.inet().isLoopbackAddress()) {
+      return true;
+    }
+    String authorization = request.authorization();
+    if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return false;
+    }
+    String token = authorization.substring(BEARER.length()).strip();
+    return digests.contains(ConfigHash.sha256(token.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.agent.node.Time;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Asks by ARP who has the addresses. It never waits: one round sends the probes, and a later one
+ * reads the replies. Each check also asks for the peers' own addresses, to learn their hardware
+ * addresses.
+ */
+final class ArpCheck {
+  /** Neighbours answer within a millisecond; the rest is for a busy machine. */
+  private static final int REPLY_MILLIS = 100;
+
+  /** The socket also gets the probes of all other nodes, and its buffer holds some 250 frames. */
+  private static final int AT_ONCE = 16;
+
+  private final Arp arp;
+  private final Time time;
+  private final Map<IpAddress, Ownership> known = new HashMap<>();
+
+  /** By source address, who has answered last. A peer that is silent now keeps its entry. */
+  private final Map<IpAddress, Set<String>> peers = new HashMap<>();
+
+  private List<Instance> instances = List.of();
+  private List<Duty> asked = List.of();
+  private long askedAt;
+  private String problem = "";
+
+  ArpCheck(Arp arp, Time time) {
+    this.arp = arp;
+    this.time = time;
+  }
+
+  Ownership of(IpAddress address) {
+    return known.getOrDefault(address, Ownership.UNKNOWN);
+  }
+
+  /** Empty text if there is none. */
+  String problem() {
+    return problem;
+  }
+
+  boolean awaitsReplies() {
+    return !asked.isEmpty();
+  }
+
+  /** Whether it waits for the first result of an address. */
+  boolean isExploring() {
+    return asked.stream().anyMatch(duty -> !of(duty.address()).isConfirmed());
+  }
+
+  /** After a change of the instances, each address is checked again. */
+  void watch(List<Duty> duties) {
+    List<Instance> now = duties.stream().map(Duty::instance).toList();
+    if (!now.equals(instances)) {
+      instances = now;
+      asked = List.of();
+      known.keySet().retainAll(now.stream().map(Instance::address).toList());
+      known.replaceAll((_, ownership) -> ownership.outdated());
+    }
+  }
+
+  /** Begins a check of the first addresses, unless one is under way. */
+  void ask(List<Duty> due, List<Link> links) {
+    if (awaitsReplies()) {
+      return;
+    }
+    problem = "";
+    if (due.isEmpty()) {
+      return;
+    }
+    var _ = arp.replies(); // the buffer is full of old frames
+    List<Duty> duties = due.stream().limit(AT_ONCE).toList();
+    Set<IpAddress> probed = new HashSet<>();
+    try {
+      for (Duty duty : duties) {
+        String mac = duty.link(links).map(Link::mac).orElse("");
+        // Nobody asks by ARP on an interface without a hardware address.
+        for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(duty)) {
+          if (probed.add(address)) {
+            arp.probe(duty.seat().nic(), mac, address);
+          }
+        }
+      }
+      asked = duties;
+      askedAt = time.millis();
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  private static List<IpAddress> targets(Duty duty) {
+    return Stream.concat(sources(duty), Stream.of(duty.address())).toList();
+  }
+
+  private static Stream<IpAddress> sources(Duty duty) {
+    return duty.instance().seats().stream().filter(s -> !s.equals(duty.seat())).map(Seat::source);
+  }
+
+  /** Ends the check that is under way, if the replies have had their time. */
+  void collect() {
+    if (!awaitsReplies() || time.millis() - askedAt < REPLY_MILLIS) {
+      return;
+    }
+    Map<IpAddress, Set<String>> replies = new HashMap<>();
+    for (Arp.Reply reply : arp.replies()) {
+      replies.computeIfAbsent(reply.address(), _ -> new TreeSet<>()).add(reply.from());
+    }
+    try {
+      for (Duty duty : asked) {
+        String stranger = stranger(duty, replies);
+        known.put(duty.address(), of(duty.address()).after(stranger, time.millis()));
+      }
+    } catch (IOException e) {
+      fail(e);
+    }
+    asked = List.of();
+  }
+
+  private String stranger(Duty duty, Map<IpAddress, Set<String>> replies) throws IOException {
+    var strangers = new TreeSet<>(replies.getOrDefault(duty.address(), Set.of()));
+    for (IpAddress source : sources(duty).toList()) {
+      peers.compute(source, (_, before) -> replies.getOrDefault(source, before));
+      strangers.removeAll(peers.getOrDefault(source, Set.of()));
+    }
+    if (!strangers.isEmpty()) {
+      // Another interface of this node may be on the same network.
+      strangers.removeAll(arp.ownHardwareAddresses());
+    }
+    return strangers.isEmpty() ? "" : strangers.first();
+  }
+
+  private void fail(IOException e) {
+    problem =
+        "the agent cannot ask by ARP (%s): check the interface, and that it has NET_RAW"
+            .formatted(e.getMessage());
+  }
+}

@@ -1,0 +1,63 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.protocol.config.PoolConfigWriter;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An address for which this node has a seat.
+ *
+ * @param rank 0 if the address prefers this node
+ * @param use empty while no Service has the address
+ * @param speaker whether the node may hold addresses at all
+ * @param since when the agent first saw the use with its present health ports
+ */
+record Duty(
+    Instance instance, Seat seat, int rank, Optional<Use> use, boolean speaker, long since) {
+  /** The node's duties in a configuration that follows the one with the duties {@code before}. */
+  static List<Duty> of(PoolConfig config, String node, List<Duty> before, long millis) {
+    List<Duty> duties = new ArrayList<>();
+    boolean speaker = config.speakers().contains(node);
+    for (Instance instance : config.instances()) {
+      Optional<Use> use = config.use(instance.address());
+      long since =
+          before.stream()
+              .filter(old -> old.address().equals(instance.address()))
+              .filter(old -> old.use.map(Use::healthPorts).equals(use.map(Use::healthPorts)))
+              .map(Duty::since)
+              .findFirst()
+              .orElse(millis);
+      instance
+          .seat(node)
+          .map(s -> new Duty(instance, s, PoolConfigWriter.rank(instance, s), use, speaker, since))
+          .ifPresent(duties::add);
+    }
+    return List.copyOf(duties);
+  }
+
+  IpAddress address() {
+    return instance.address();
+  }
+
+  /** Whether the operator lets this node hold the address. */
+  boolean isOffered() {
+    return speaker && use.isPresent();
+  }
+
+  /** The seat's interface, if it has the source address. */
+  Optional<Link> link(List<Link> links) {
+    for (Link link : links) {
+      if (link.name().equals(seat.nic()) && link.has(seat.source())) {
+        return Optional.of(link);
+      }
+    }
+    return Optional.empty();
+  }
+}

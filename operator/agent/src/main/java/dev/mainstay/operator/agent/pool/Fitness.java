@@ -1,0 +1,63 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
+import dev.mainstay.operator.protocol.pool.PoolReport.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Whether kube-proxy on this node can serve an address. */
+final class Fitness {
+  /** kube-proxy's own health port. All other ports are those of Services with the policy Local. */
+  static final int PROXY_PORT = 10256;
+
+  /** While kube-proxy restarts, its rules still work. */
+  static final int MEMORY_MILLIS = 120_000;
+
+  private static final List<Integer> CLUSTER = List.of(PROXY_PORT);
+  private static final Pattern PODS = Pattern.compile("\"localEndpoints\"\\s*:\\s*(\\d)");
+
+  private Fitness() {}
+
+  /** The last answer of a port, and when it came. */
+  record Result(boolean good, long millis) {}
+
+  /** The ports that have to be asked for a use. */
+  static List<Integer> ports(Use use) {
+    return use.healthPorts().isEmpty() ? CLUSTER : use.healthPorts();
+  }
+
+  /** kube-proxy answers 503 both without pods and while it is unwell, so only the body counts. */
+  static Optional<Boolean> hasPods(String body) {
+    Matcher pods = PODS.matcher(body);
+    return pods.find() ? Optional.of(!pods.group(1).equals("0")) : Optional.empty();
+  }
+
+  /**
+   * Returns BACKUP if the node is fit, and otherwise why it is not.
+   *
+   * @param released whether keepalived may have the address now. It then keeps it while the first
+   *     answer is missing, after a restart of the agent or a change of the policy
+   */
+  static State of(Duty duty, boolean released, Map<Integer, Result> results, long millis) {
+    if (!duty.isOffered()) {
+      return State.WAITING;
+    }
+    Use use = duty.use().orElseThrow();
+    boolean local = !use.healthPorts().isEmpty();
+    boolean trusted = released && millis - duty.since() < MEMORY_MILLIS;
+    for (int port : ports(use)) {
+      Result result = results.get(port);
+      if (result == null || millis - result.millis() >= MEMORY_MILLIS) {
+        if (!trusted) {
+          return local ? State.NO_POD : State.WAITING;
+        }
+      } else if (!result.good()) {
+        return local ? State.NO_POD : State.PROXY_UNHEALTHY;
+      }
+    }
+    return State.BACKUP;
+  }
+}

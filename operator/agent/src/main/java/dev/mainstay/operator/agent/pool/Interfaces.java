@@ -1,0 +1,57 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.protocol.pool.PoolReport.Nic;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Tells the pool's addresses on the node's interfaces from the node's own ones. */
+final class Interfaces {
+  private Interfaces() {}
+
+  /**
+   * The pool's addresses that the kernel has, in the form in which keepalived adds them.
+   *
+   * @param before the last result. An address that has left the pool counts until it is gone
+   */
+  static Set<IpAddress> held(List<Link> links, List<Duty> duties, Set<IpAddress> before) {
+    Set<IpAddress> ours = new HashSet<>(before);
+    duties.forEach(duty -> ours.add(duty.address()));
+    Set<IpAddress> held = new TreeSet<>();
+    for (Link link : links) {
+      if (!link.loopback() && !link.name().equals(PoolAgent.IPVS)) {
+        for (IpPrefix prefix : link.addresses()) {
+          if (prefix.isHost() && ours.contains(prefix.address())) {
+            held.add(prefix.address());
+          }
+        }
+      }
+    }
+    return held;
+  }
+
+  /**
+   * The interfaces for the report. An address without a subnet that follows another one belongs to
+   * some pool or endpoint, and comes and goes.
+   */
+  static List<Nic> own(List<Link> links, Set<IpAddress> held) {
+    List<Nic> nics = new ArrayList<>();
+    for (Link link : links) {
+      List<IpPrefix> own = new ArrayList<>();
+      for (IpPrefix prefix : link.addresses()) {
+        if (!prefix.isHost() || (own.isEmpty() && !held.contains(prefix.address()))) {
+          own.add(prefix);
+        }
+      }
+      if (link.up() && !link.loopback()) {
+        nics.add(new Nic(link.name(), own));
+      }
+    }
+    return nics;
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.node.Keepalived;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Reloads, watches and stops the keepalived of a pool. */
+final class PoolKeepalived {
+  /** With 64 instances an answer has 60 kB, and takes keepalived 2 ms. */
+  private static final int ASK_EVERY_MILLIS = 2900;
+
+  /** keepalived's container needs a moment to start it. */
+  private static final int START_MILLIS = 3000;
+
+  private final PoolHost host;
+  private final RunFolder files;
+  private final KeepalivedWatchdog watchdog;
+  private boolean current;
+  private boolean works;
+  private long fineAt;
+
+  PoolKeepalived(PoolHost host) {
+    this.host = host;
+    this.files = host.files();
+    this.watchdog = new KeepalivedWatchdog(host.slot().label(), ASK_EVERY_MILLIS);
+    this.fineAt = host.time().millis();
+  }
+
+  boolean works() {
+    return works;
+  }
+
+  /** Whether it runs the newest keepalived.conf, or the node has neither a seat nor an address. */
+  boolean isCurrent() {
+    return current;
+  }
+
+  /** Empty text if there is none. */
+  String problem() {
+    return host.time().millis() - fineAt < START_MILLIS || watchdog.fault().isEmpty()
+        ? ""
+        : watchdog.fault() + ": read the log of the container keepalived";
+  }
+
+  /**
+   * Does the work of one round.
+   *
+   * @param seated whether the node has a seat
+   * @param holds whether the kernel has an address of the pool
+   */
+  void next(boolean seated, boolean holds) {
+    long now = host.time().millis();
+    Keepalived keepalived = files.keepalived(host.node());
+    boolean needed = seated || holds;
+    if (needed) {
+      guard(
+          new NodeSnapshot(now, files.active(), false, Map.of(), keepalived, List.of(), Map.of()),
+          holds);
+    }
+    works = needed && watchdog.fault().isEmpty();
+    if (works || !needed) {
+      fineAt = now;
+    }
+    current = false;
+    try {
+      if (!needed) {
+        stop(keepalived);
+        current = true;
+      } else if (seated && works) {
+        reload(keepalived);
+        current = true;
+      }
+    } catch (IOException e) {
+      host.log("keepalived cannot be told about its configuration: " + e);
+    }
+  }
+
+  private void guard(NodeSnapshot snapshot, boolean holds) {
+    // A removal starts a process, even if there is nothing to remove.
+    new ActionExecutor(host)
+        .carryOut(
+            watchdog.next(snapshot).stream()
+                .filter(action -> holds || !(action instanceof Action.Remove))
+                .toList());
+  }
+
+  private void reload(Keepalived keepalived) throws IOException {
+    if (!files.told()) {
+      files.tell();
+      host.node().signal(keepalived.parent().pid(), "HUP");
+      host.log("keepalived reloads, because the pool's addresses or nodes have changed");
+    }
+  }
+
+  /** Its container then waits for the next keepalived.conf. */
+  private void stop(Keepalived keepalived) throws IOException {
+    files.leave();
+    if (keepalived.parent().runs()) {
+      host.node().signal(keepalived.parent().pid(), "TERM");
+    }
+  }
+}

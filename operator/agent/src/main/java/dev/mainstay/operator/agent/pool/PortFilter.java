@@ -1,0 +1,68 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.ServicePort;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps the {@link FilterTable} in the kernel. */
+final class PortFilter {
+  private static final int CHECK_MILLIS = 1900;
+
+  private final PoolHost host;
+  private final FilterTable table;
+  private Map<IpAddress, List<ServicePort>> installed = Map.of();
+  private Map<IpAddress, List<ServicePort>> tried = Map.of();
+  private long checked = -CHECK_MILLIS;
+  private String problem = "";
+
+  PortFilter(PoolHost host) {
+    this.host = host;
+    this.table = new FilterTable(host.slot());
+  }
+
+  boolean covers(IpAddress address) {
+    return installed.containsKey(address);
+  }
+
+  /** Empty text if there is none. */
+  String problem() {
+    return problem;
+  }
+
+  /** {@code open}: the addresses to protect, each with the ports that may answer. */
+  void ensure(Map<IpAddress, List<ServicePort>> open) {
+    long now = host.time().millis();
+    if (!open.equals(tried)) {
+      write(open);
+    } else if (now - checked >= CHECK_MILLIS) {
+      checked = now;
+      int rules = host.node().nftRules(table.name());
+      if (rules != FilterTable.RULES && !installed.isEmpty()) {
+        host.log(
+            "somebody has changed the nftables table %s: restoring it".formatted(table.name()));
+        installed = Map.of();
+      }
+      // A table without addresses to protect is that of an earlier agent.
+      if (!open.equals(installed) || (open.isEmpty() && rules > 0)) {
+        write(open);
+      }
+    }
+  }
+
+  /** If it fails, the kernel keeps the table that it has. */
+  private void write(Map<IpAddress, List<ServicePort>> open) {
+    tried = Map.copyOf(open);
+    checked = host.time().millis();
+    Node.Output output = host.node().run(List.of("nft", "-f", "-"), table.replace(open));
+    if (output.ok()) {
+      installed = tried;
+    }
+    problem =
+        output.ok() || open.isEmpty()
+            ? ""
+            : "nftables refuses the port filter (%s): the kernel needs nf_tables and nft_ct"
+                .formatted(output.text().lines().findFirst().orElse(""));
+  }
+}

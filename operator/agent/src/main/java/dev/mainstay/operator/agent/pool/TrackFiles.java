@@ -1,0 +1,75 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The files that keep keepalived's instances passive: 1 is FAULT, and 0 releases the address.
+ * keepalived takes a missing or empty file for 0, so none is ever deleted or emptied.
+ */
+final class TrackFiles {
+  private static final String RELEASED = "0\n";
+  private static final String PASSIVE = "1\n";
+
+  private final PoolHost host;
+  private final Path folder;
+  private final Set<IpAddress> released = new HashSet<>();
+
+  /** Goes on from the files of an earlier agent. */
+  TrackFiles(PoolHost host) throws IOException {
+    this.host = host;
+    this.folder = Files.createDirectories(host.files().folder().resolve("passive"));
+    try (var files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        if (RELEASED.equals(RunFolder.read(file))) {
+          IpAddress.parse(file.getFileName().toString()).ifPresent(released::add);
+        }
+      }
+    }
+  }
+
+  Set<IpAddress> released() {
+    return Collections.unmodifiableSet(released);
+  }
+
+  /** Must come before keepalived reads a configuration with the address. */
+  void create(IpAddress address) throws IOException {
+    if (!released.contains(address)) {
+      RunFolder.overwrite(folder.resolve(address.toString()), PASSIVE);
+    }
+  }
+
+  /** Releases these addresses, and makes all others passive. */
+  void releaseOnly(Set<IpAddress> addresses) {
+    if (addresses.equals(released)) {
+      return;
+    }
+    for (IpAddress address : List.copyOf(released)) {
+      if (!addresses.contains(address) && write(address, PASSIVE)) {
+        released.remove(address);
+      }
+    }
+    for (IpAddress address : addresses) {
+      if (!released.contains(address) && write(address, RELEASED)) {
+        released.add(address);
+      }
+    }
+  }
+
+  private boolean write(IpAddress address, String value) {
+    try {
+      RunFolder.overwrite(folder.resolve(address.toString()), value);
+      return true;
+    } catch (IOException e) {
+      host.log("keepalived cannot be told about %s: %s".formatted(address, e));
+      return false;
+    }
+  }
+}
