@@ -11,10 +11,13 @@ import java.util.Map;
  * Mainstay. The nodes are containers, so all times come from the same clock.
  */
 public final class AddressWatch {
-  private static final String LOG = "/run/lab-addresses";
 
   private final KubeadmCluster cluster;
   private final String address;
+
+  /** File on each node. Each address has its own, so that several can be watched at once. */
+  private final String log;
+
   private final List<AddressTimeline.Change> changes = new ArrayList<>();
 
   /** Nodes whose kernel is being watched, by name. */
@@ -23,6 +26,7 @@ public final class AddressWatch {
   private AddressWatch(KubeadmCluster cluster, String address) {
     this.cluster = cluster;
     this.address = address;
+    this.log = "/run/lab-address-" + address;
   }
 
   /** Starts the watch on every node. All nodes must be running. */
@@ -42,7 +46,7 @@ public final class AddressWatch {
         sleep 0.2
         ip -4 -o addr show to %2$s | grep -v ": lo " || true
         """
-            .formatted(LOG, address);
+            .formatted(log, address);
     ExecResult result = cluster.exec(node, "sh", "-c", script);
     changes.add(
         new AddressTimeline.Change(
@@ -73,7 +77,7 @@ public final class AddressWatch {
   }
 
   private List<AddressTimeline.Change> readChanges(LabNode node) {
-    String script = "cat %1$s; kill \"$(cat %1$s.pid)\"".formatted(LOG);
+    String script = "cat %1$s; kill \"$(cat %1$s.pid)\"".formatted(log);
     return AddressTimeline.parse(
         node.name(), address, cluster.exec(node, "sh", "-c", script).stdout());
   }

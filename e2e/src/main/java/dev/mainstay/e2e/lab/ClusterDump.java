@@ -25,6 +25,8 @@ final class ClusterDump {
           "etcdtopologies",
           "addresspools",
           "services",
+          "addresspools",
+          "services",
           "nodes",
           "pods",
           "daemonsets",

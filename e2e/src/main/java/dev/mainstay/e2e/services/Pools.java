@@ -4,12 +4,16 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
 import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +69,28 @@ public record Pools(KubeadmCluster cluster) {
             .formatted(name, addresses, String.join("\n  ", fields)));
   }
 
+  /**
+   * Applies the block of {@code docs/services.md} with this title, in the nodes' subnet, and
+   * returns it.
+   */
+  public String applyFromGuide(String title) {
+    String page;
+    try {
+      page = Files.readString(Checkout.root().resolve("docs/services.md"));
+    } catch (IOException e) {
+      throw new LabException("cannot read docs/services.md", e);
+    }
+    int start = page.indexOf("# " + title + "\n");
+    if (start < 0) {
+      throw new LabException("docs/services.md has no block \"" + title + "\"");
+    }
+    String block =
+        page.substring(start, page.indexOf("```", start))
+            .replace("192.0.2.", cluster.subnet().prefix() + ".");
+    cluster.apply(block);
+    return block;
+  }
+
   public AddressPool get(String name) {
     return Serialization.unmarshal(
         cluster
@@ -107,6 +133,13 @@ public record Pools(KubeadmCluster cluster) {
     return isTrue(status, type).orElseThrow().message();
   }
 
+  /** Waits until both the condition Stalled and an Event give this reason. Returns the message. */
+  public String awaitStalled(String name, String reason) {
+    String message = awaitTrue(name, "Stalled", reason);
+    new Events(cluster, "AddressPool", name).await(reason, "");
+    return message;
+  }
+
   private static Optional<Condition> isTrue(AddressPoolStatus status, String type) {
     return Conditions.find(status.conditions(), type).filter(c -> c.status().equals("True"));
   }
@@ -122,6 +155,12 @@ public record Pools(KubeadmCluster cluster) {
             "that " + address + " " + what,
             s -> find(s, address).filter(reached).isPresent());
     return find(status, address).orElseThrow();
+  }
+
+  /** Waits until the status names this node as the holder of an address. */
+  public void awaitHolder(String name, String address, LabNode node) {
+    var _ =
+        awaitAddress(name, address, "is on " + node.name(), a -> node.name().equals(a.holder()));
   }
 
   /** Waits until an address has a holder and a node that would take over. Returns the holder. */
@@ -140,6 +179,13 @@ public record Pools(KubeadmCluster cluster) {
         .flatMap(List::stream)
         .filter(a -> a.address().equals(address))
         .findFirst();
+  }
+
+  /** Returns the nftables tables of all pools on a node, with their rules. */
+  public String portFilters(LabNode node) {
+    String script =
+        "nft list tables | grep 'mainstay.pool' | while read -r table; do nft \"list $table\"; done";
+    return cluster.exec(node, "sh", "-c", script).orThrow("nft on " + node.name());
   }
 
   /** Deletes a pool, if it exists. Does not wait. */

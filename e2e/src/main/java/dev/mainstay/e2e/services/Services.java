@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The Services of one namespace in a lab cluster. */
 public record Services(KubeadmCluster cluster, String namespace) {
@@ -49,7 +48,9 @@ public record Services(KubeadmCluster cluster, String namespace) {
   }
 
   public JsonNode get(String name) {
-    return read("services/" + name);
+    return cluster
+        .kubectl("get", "--raw", "/api/v1/namespaces/" + namespace + "/services/" + name)
+        .json("get service " + name);
   }
 
   /** Returns the address in the status of a Service, or "" if it is pending. */
@@ -99,28 +100,11 @@ public record Services(KubeadmCluster cluster, String namespace) {
 
   /** Waits until a Service has an Event with this reason whose message contains this text. */
   public void awaitEvent(String name, String reason, String text) {
-    var _ =
-        Waiting.untilSeen(
-            "Service %s has an Event %s with \"%s\"".formatted(name, reason, text),
-            LIMIT,
-            PAUSE,
-            () -> events(name),
-            events ->
-                events.stream().anyMatch(e -> e.startsWith(reason + ": ") && e.contains(text)));
+    new Events(cluster, "Service", name).await(reason, text);
   }
 
   /** Returns "reason: message" for each Event of a Service, and of earlier ones with its name. */
   public List<String> events(String name) {
-    JsonNode list =
-        read("events?fieldSelector=involvedObject.kind=Service,involvedObject.name=" + name);
-    return StreamSupport.stream(list.path("items").spliterator(), false)
-        .map(event -> event.path("reason").asText() + ": " + event.path("message").asText())
-        .toList();
-  }
-
-  private JsonNode read(String path) {
-    return cluster
-        .kubectl("get", "--raw", "/api/v1/namespaces/" + namespace + "/" + path)
-        .json("get " + path);
+    return new Events(cluster, "Service", name).list();
   }
 }

@@ -1,0 +1,242 @@
+package dev.mainstay.e2e;
+
+import static dev.mainstay.e2e.ServiceStage.LAN;
+import static dev.mainstay.e2e.ServiceStage.SMALL;
+import static dev.mainstay.e2e.SharedCluster.LONG;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.mainstay.e2e.lab.AddressTimeline;
+import dev.mainstay.e2e.lab.AddressWatch;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.OutageProbe;
+import dev.mainstay.e2e.lab.OutageReport;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.ServiceProbe;
+import dev.mainstay.e2e.services.Services;
+import dev.mainstay.e2e.services.WebPods;
+import dev.mainstay.e2e.services.WebService;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Faults and bad input around Services. No test may cost another Service a request, and none may
+ * move the API's address while the API servers work.
+ */
+@RequiresDocker
+@Tag("whole")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ServiceFaultsE2E implements ServiceWishTests, BadPoolTests {
+  private static final Duration QUIET = Duration.ofSeconds(3);
+  private static final String API_SERVER = "^kube-apiserver";
+
+  private static ServiceStage stage;
+  private static AddressWatch apiAddress;
+
+  private final KubeadmCluster cluster = stage.cluster();
+  private final Pools pools = stage.pools();
+  private final Services services = stage.services();
+  private final int failedBefore = stage.steady().report().failed();
+
+  @BeforeAll
+  static void startCluster() {
+    stage = ServiceStage.start();
+    apiAddress = AddressWatch.start(stage.cluster(), stage.mainstay().virtualIp());
+  }
+
+  @AfterAll
+  static void removeCluster() {
+    if (stage != null) {
+      stage.steady().close();
+    }
+    ServiceStage.remove();
+  }
+
+  @BeforeEach
+  void reset() {
+    stage.reset();
+  }
+
+  @AfterEach
+  void otherServiceWentOn() {
+    OutageReport seen = stage.steady().report();
+    assertThat(seen.failed()).as("Service steady: " + seen.summary()).isEqualTo(failedBefore);
+  }
+
+  @Override
+  public ServiceStage stage() {
+    return stage;
+  }
+
+  @Test
+  void restartOfKubeProxyMovesNothing() {
+    // Given
+    String address = stage.serveOnWorker("restart").address();
+    AddressWatch watch = AddressWatch.start(cluster, address);
+    try (OutageProbe probe = ServiceStage.probe(address)) {
+      // When
+      cluster
+          .kubectl("delete", "pods", "-n", "kube-system", "-l", "k8s-app=kube-proxy")
+          .orThrow("delete the pods of kube-proxy");
+
+      // Then
+      int healthPort = services.get("restart").at("/spec/healthCheckNodePort").asInt();
+      for (LabNode node : cluster.nodes()) {
+        Waiting.until(
+            "kube-proxy answers on " + node.name(),
+            LONG,
+            Duration.ofMillis(500),
+            new ServiceProbe(node.address(), healthPort)::connects);
+      }
+      probe.awaitQuiet(QUIET, LONG);
+      assertThat(probe.stop().failures()).isEmpty();
+    }
+    ServiceStage.assertStayed(watch.stop());
+  }
+
+  @Test
+  void addressesSurviveANewLeaderAndTheLossOfTheConfigMap() {
+    // Given: a gap, which an operator that has forgotten the addresses would close
+    var _ = services.serve(WebService.named("gap").tcp(80));
+    String address = services.serve(WebService.named("old").tcp(80));
+    services.delete("gap");
+    stage.assertAnswers(address, 80);
+    AddressWatch watch = AddressWatch.start(cluster, address);
+
+    // When
+    new Pods(cluster, "operator", stage.mainstay().replicas().leader()).delete();
+    String afterLeader = services.serve(WebService.named("after-leader").tcp(80));
+    cluster
+        .kubectl("delete", "configmap", "mainstay-pool-" + LAN, "-n", Mainstay.NAMESPACE)
+        .orThrow("delete the ConfigMap");
+    String afterLoss = services.serve(WebService.named("after-loss").tcp(80));
+
+    // Then
+    stage.assertAnswers(afterLoss, 80);
+    stage.mainstay().replicas().awaitRolledOut();
+    assertThat(List.of("old", "after-leader", "after-loss"))
+        .map(services::address)
+        .containsExactly(address, afterLeader, afterLoss)
+        .doesNotHaveDuplicates();
+    ServiceStage.assertStayed(watch.stop());
+  }
+
+  @Test
+  void killedKeepalivedLeavesNoSecondHolder() {
+    // Given
+    ServiceProbe web = stage.serveOnWorker("killed");
+
+    // When
+    cluster.faults().killProcess(stage.worker(), "^keepalived", "KILL");
+
+    // Then
+    pools.awaitHolder(LAN, web.address(), stage.spare());
+    assertThat(cluster.kernelHolders(web.address(), cluster.nodes())).containsExactly("cp-3");
+    assertThat(web.awaitAnswer()).isEqualTo("cp-3");
+    assertThat(pools.awaitHolderWithBackup(LAN, web.address())).isEqualTo(stage.spare());
+  }
+
+  @Test
+  void nodesJoinAndLeaveByLabelWithoutTwoHolders() {
+    // Given
+    label(stage.spare(), "lab/pool=yes");
+    pools.apply(SMALL, pools.address(136), "nodeSelector: {matchLabels: {lab/pool: \"yes\"}}");
+    String address = services.serve(WebService.named("labels").tcp(80).from(SMALL));
+    pools.awaitHolder(SMALL, address, stage.spare());
+    AddressWatch joining = AddressWatch.start(cluster, address);
+
+    // When
+    label(stage.worker(), "lab/pool=yes");
+
+    // Then
+    pools.awaitReady(SMALL, 2);
+    var _ = pools.awaitHolderWithBackup(SMALL, address);
+    ServiceStage.assertStayed(joining.stop());
+
+    // When
+    AddressWatch leaving = AddressWatch.start(cluster, address);
+    label(stage.spare(), "lab/pool-");
+
+    // Then
+    pools.awaitReady(SMALL, 1);
+    pools.awaitHolder(SMALL, address, stage.worker());
+    assertHandedOver(leaving.stop(), stage.worker());
+    stage.assertAnswers(address, 80);
+  }
+
+  @Test
+  void localAddressFollowsItsPod() {
+    // Given
+    ServiceProbe web = stage.serveOnWorker("follow");
+    var pods = new WebPods(cluster, "default", "follow");
+    AddressWatch watch = AddressWatch.start(cluster, web.address());
+
+    // When
+    pods.stopOn(stage.worker());
+
+    // Then
+    pools.awaitHolder(LAN, web.address(), stage.spare());
+    assertThat(web.awaitAnswer()).isEqualTo("cp-3");
+    assertHandedOver(watch.stop(), stage.spare());
+
+    // When
+    pods.stopOn(stage.spare());
+
+    // Then
+    var _ = services.awaitReason("follow", Services.HELD, "NoReadyPod");
+    assertThat(cluster.kernelHolders(web.address(), cluster.nodes())).isEmpty();
+  }
+
+  @Test
+  @Order(Order.DEFAULT + 1)
+  void apiAddressNeverMoved() {
+    ServiceStage.assertStayed(apiAddress.stop());
+  }
+
+  /** This is the last test, because the worker stays off and the API servers stay frozen. */
+  @Test
+  @Order(Order.DEFAULT + 2)
+  void failoverNeedsNoApiServer() {
+    // Given
+    ServiceProbe web = stage.serveOnWorker("no-api");
+    List<LabNode> servers = cluster.controlPlaneNodes();
+    try (OutageProbe probe = web.outages().calmLimit(Duration.ofSeconds(5)).start()) {
+      servers.forEach(node -> cluster.faults().killProcess(node, API_SERVER, "STOP"));
+
+      // When
+      cluster.faults().killNode(stage.worker());
+
+      // Then
+      assertThat(probe.awaitQuiet(QUIET, Duration.ofSeconds(30))).as("served again").isTrue();
+      System.out.println("the holder lost its power, without an API: " + probe.stop().summary());
+      assertThat(web.awaitAnswer()).isEqualTo("cp-3");
+      assertThat(cluster.kernelHolders(web.address(), servers)).containsExactly("cp-3");
+      assertThatThrownBy(cluster::liveControlPlaneNode).hasMessageContaining("no API server");
+    }
+  }
+
+  private void label(LabNode node, String label) {
+    cluster.kubectl("label", "node", node.name(), label).orThrow("label " + node.name());
+  }
+
+  /** Two nodes may have an address for as long as {@link Scene#whole} allows it. */
+  private void assertHandedOver(AddressTimeline seen, LabNode to) {
+    assertThat(seen.holders()).as(seen.summary()).containsExactly(to.name());
+    assertThat(seen.longestSharedMillis(Instant.EPOCH))
+        .as("two holders; " + seen.summary())
+        .isLessThanOrEqualTo(Scene.ADVERTISEMENT_INTERVAL.multipliedBy(3).toMillis());
+  }
+}
