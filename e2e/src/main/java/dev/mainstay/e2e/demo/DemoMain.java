@@ -17,6 +17,10 @@ import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
+import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.ServiceProbe;
+import dev.mainstay.e2e.services.Services;
+import dev.mainstay.e2e.services.WebPods;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,10 +29,11 @@ import java.util.List;
 /**
  * Creates a cluster, installs Mainstay, kills the node that holds the virtual IP, and prints the
  * time that a real watch was deaf, and the outage of new connections as measured by a probe and by
- * Mainstay.
+ * Mainstay. The same node holds the address of a Service, whose outage is measured too.
  */
 public final class DemoMain {
   private static final String NAME = "demo";
+  private static final String POOLS = "addressPools.enabled=true";
   private static final Duration LONG = Duration.ofMinutes(4);
 
   private final long start = System.nanoTime();
@@ -58,8 +63,8 @@ public final class DemoMain {
     made.join();
     print(cluster.kubectl("get", "nodes").orThrow("get nodes"));
 
-    step("Installing Mainstay: helm install mainstay helm/mainstay");
-    Mainstay mainstay = Mainstay.install(cluster);
+    step("Installing Mainstay: helm install mainstay helm/mainstay --set " + POOLS);
+    Mainstay mainstay = Mainstay.install(cluster, POOLS);
 
     step("Applying the two resources: kubectl apply -f helm/mainstay/samples/");
     print(mainstay.endpointSample());
@@ -77,27 +82,35 @@ public final class DemoMain {
     step("Both are ready: kubectl get cpep,etcdtopo");
     print(mainstay.tables());
 
-    OutageReport seen;
-    Failover reported;
-    Instant killed;
     LabNode holder = mainstay.holder();
     LabNode worker = cluster.node("worker-1");
+    ServiceProbe service = serve(cluster, holder, worker);
+
+    OutageReport seen;
+    OutageReport served;
+    Failover reported;
+    Instant killed;
     LabNode survivor = cluster.others(holder).getFirst();
     boolean leaderDies = mainstay.etcdLeader().equals(holder);
     String deaf;
     try (var clients =
             RealClients.on(cluster, worker, mainstay.virtualIp(), Mainstay.PORT, survivor);
-        OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start()) {
+        OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start();
+        OutageProbe web = service.outages().start()) {
       Watch watch = clients.busyWatch(clients.connect(Route.HOST));
       long known = Failovers.total(mainstay.endpoint());
       step(
-          "Killing %s, which holds %s, while worker-1 has a watch open and a probe connects 50 times a second"
-              .formatted(holder.name(), mainstay.virtualIp()));
+          "Killing %s, which holds %s and %s, while worker-1 has a watch open and probes connect 50 times a second"
+              .formatted(holder.name(), mainstay.virtualIp(), service.address()));
       clients.awaitSteady();
       killed = cluster.faults().killNode(holder, clients::faultBegan);
       // We call kubectl only after the failover, because until then the nodes need the CPU.
       probe.awaitQuiet(Duration.ofSeconds(3), Duration.ofMinutes(1));
       seen = probe.stop();
+      if (!web.awaitQuiet(Duration.ofSeconds(1), Duration.ofMinutes(1))) {
+        throw new LabException("Service web does not answer any more");
+      }
+      served = web.stop();
       if (!clients.awaitWorking(LONG)) {
         throw new LabException("the watch on worker-1 gets no events any more");
       }
@@ -123,6 +136,7 @@ public final class DemoMain {
         a real watch was deaf   %s
         new connections failed  %d ms (%s)
         outage, on the resource %s (seen by %s)
+        Service web failed      %d ms (%s), now answered by %s
         etcd may still lose     0 members (was 1)
         worker-1 and kubectl    go on with the same kubeconfig; worker-1 renewed its Lease at %s
         """
@@ -137,6 +151,9 @@ public final class DemoMain {
                     ? reported.outage()
                     : reported.outageMillis() + " ms",
                 String.join(", ", reported.observers() == null ? List.of() : reported.observers()),
+                served.longestOutageMillis(),
+                served.summary(),
+                service.awaitAnswer(),
                 renewed));
 
     step("Switching " + holder.name() + " on again");
@@ -146,18 +163,36 @@ public final class DemoMain {
     mainstay.awaitSafe(LONG);
     print(mainstay.tables());
 
-    step("Done: the address survived the loss of its node");
+    step("Done: both addresses survived the loss of their node");
     Path kubeconfig = cluster.kubeconfigFile();
     print(
         """
         The cluster goes on running. Look around:
           export KUBECONFIG=%s PATH=%s:$PATH
           kubectl describe cpep main
+          kubectl describe service web
           bash e2e/lab/lab.sh --name demo kill cp-2     # start cp-2 brings it back
         Remove it:
           bash e2e/lab/lab.sh --name demo down
         """
             .formatted(kubeconfig, Checkout.root().resolve("e2e/target/bin")));
+  }
+
+  /** Creates a Service whose address is on {@code holder}, with a pod on both nodes. */
+  private ServiceProbe serve(KubeadmCluster cluster, LabNode holder, LabNode backup) {
+    step("Giving a Service an address, as docs/services.md says");
+    var pools = new Pools(cluster);
+    var pods = new WebPods(cluster);
+    print(pools.applyFromGuide("A pool and a Service"));
+    // The address goes to the node with the first pod, and stays there.
+    pods.startOn(List.of(holder));
+    String address = new Services(cluster).awaitAddress("web");
+    pools.awaitHolder("lan", address, holder);
+    pods.startOn(List.of(backup));
+    pools.awaitReady("lan", cluster.nodes().size());
+    var _ = pools.awaitHolderWithBackup("lan", address);
+    print(cluster.kubectl("get", "addresspool/lan", "service/web").orThrow("kubectl get"));
+    return new ServiceProbe(address, 80);
   }
 
   private static String ending(Ending ending) {
