@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Builds the lab's images; with "toolbox" the container with JDK 25, with "kube-vip" that program, with "peers" what the
 # benchmark measures beside Mainstay, with "etcd-previous" the etcd that is upgraded, with "browser" Chromium, with "helm4"
-# that program, with "kubernetes VERSION" the nodes of another version. An image is left alone when its label carries the
-# digest of its recipe; the layers of an interrupted build are Docker's own cache.
+# that program, with "kubernetes VERSION" the nodes of another version, with "service-peers" kube-vip and MetalLB, with
+# "load-balancer-tests" Kubernetes' own tests. An image is left alone when its label carries the digest of its recipe; the
+# layers of an interrupted build are Docker's own cache.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -116,6 +117,22 @@ if [[ ${1:-} == kube-vip || ${1:-} == peers ]]; then
   build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
   build mainstay/lab-kube-vip:dev kube-vip mainstay/lab-go:dev
   [[ $1 == kube-vip ]] || build mainstay/lab-kubeadm-document:dev kubeadm-document
+  exit 0
+fi
+
+if [[ ${1:-} == service-peers ]]; then
+  site_files
+  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
+  build mainstay/lab-kube-vip:dev kube-vip mainstay/lab-go:dev
+  build mainstay/lab-metallb:dev metallb mainstay/lab-go:dev
+  exit 0
+fi
+
+if [[ ${1:-} == load-balancer-tests ]]; then
+  [[ -n $(label mainstay/lab-kubernetes:dev recipe) ]] || die 3 "the image mainstay/lab-kubernetes:dev is missing. Run: make lab"
+  from=(load-balancer-tests mainstay/lab-go:dev mainstay/lab-kubernetes:dev)
+  TIMEOUT=3000 build mainstay/lab-agnhost:dev "${from[@]}" --target agnhost
+  TIMEOUT=3000 build mainstay/lab-load-balancer-tests:dev "${from[@]}" --target client
   exit 0
 fi
 
