@@ -1,0 +1,72 @@
+package dev.mainstay.e2e.upstream;
+
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.NextImage;
+import dev.mainstay.e2e.lab.Evidence;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
+import dev.mainstay.e2e.services.Pools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Runs Kubernetes' tests for load balancers, and compares the results with {@link KnownFailures}.
+ */
+public final class LoadBalancerTestsMain {
+  private static final String RESULTS = "e2e/target/load-balancer-tests";
+
+  private LoadBalancerTestsMain() {}
+
+  /** Exit code 1 if a result is not the expected one. */
+  public static void main(String[] args) throws IOException {
+    try {
+      var known =
+          KnownFailures.parse(Files.readString(Checkout.root().resolve(KnownFailures.FILE)));
+      judge(run(), known);
+    } catch (LabException e) {
+      var _ = Evidence.keep();
+      System.err.println("\nThe tests FAILED: " + e.getMessage());
+      System.exit(1);
+    }
+    System.exit(0);
+  }
+
+  private static List<Spec> run() throws IOException {
+    KubeadmCluster cluster =
+        KubeadmCluster.named("load-balancer-tests")
+            .controlPlaneNodes(1)
+            .workers(2)
+            .images(List.of(Mainstay.IMAGE, TestClient.AGNHOST))
+            .start();
+    NextImage.tag(cluster, TestClient.AGNHOST, TestClient.AGNHOST_OF_TESTS);
+    Mainstay.install(
+        cluster, "addressPools.enabled=true", "addressPools.servicesWithoutClass=true");
+    var pools = new Pools(cluster);
+    pools.apply("tests", pools.range(129, 158));
+    pools.awaitReady("tests", cluster.nodes().size());
+
+    TestClient client = TestClient.start(cluster, pools.address(128) + "/27");
+    System.out.println(
+        "The tests run for 15 to 20 minutes. Their output and report will be in " + RESULTS);
+    client.run(cluster.kubeconfig());
+    Path results = Files.createDirectories(Checkout.root().resolve(RESULTS));
+    Files.writeString(results.resolve("output.log"), client.log());
+    String report = client.report();
+    Files.writeString(results.resolve("junit.xml"), report);
+    return Spec.of(report);
+  }
+
+  private static void judge(List<Spec> specs, KnownFailures known) {
+    specs.forEach(spec -> System.out.println(known.describe(spec)));
+    System.out.printf(
+        "%n%d of %d tests passed.%n", specs.stream().filter(Spec::passed).count(), specs.size());
+    List<String> surprises = known.surprises(specs);
+    if (!surprises.isEmpty()) {
+      throw new LabException(
+          "the results differ from " + KnownFailures.FILE + "\n" + String.join("\n", surprises));
+    }
+  }
+}
