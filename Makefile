@@ -2,10 +2,10 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images push push-chart bundle release test test-load-balancers e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 images: ## build the image that a cluster needs; Docker is enough, and no lab is set up
 	@bash $(LAB)/setup.sh engine && bash $(LAB)/setup.sh base && bash $(LAB)/package.sh
@@ -24,6 +24,9 @@ release: ## write image, chart, CRDs and lists into dist/: make release VERSION=
 
 test: ## everything CI runs: set this machine up, build, unit tests, e2e in a real cluster
 	@bash $(LAB)/parts.sh --quick bash $(LAB)/test.sh
+
+test-load-balancers: ## Kubernetes' own tests for load balancers against an AddressPool; about 20 minutes, and the first time 10 more to build them
+	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh load-balancer-tests && bash $(LAB)/main.sh dev.mainstay.e2e.upstream.LoadBalancerTestsMain
 
 e2e-all: ## every e2e, in parts of at most 30 minutes; hours, goes on where it was stopped (PART=name runs one of e2e/parts.txt)
 	@bash $(LAB)/parts.sh $(PART)
@@ -60,6 +63,9 @@ bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soa
 
 bench-backup: ## 30 proven backups and a restore of all three members, with 100 MB and with 1 GB; about 25 minutes (ARGS=5 for fewer backups)
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
+
+bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; about 30 minutes, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
+	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")
 	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 /** Reads the CPU time and memory of the containers on a node, and of its kubelet. */
-record NodeUsage(KubeadmCluster cluster, LabNode node) {
-  List<Usage> containers() {
+public record NodeUsage(KubeadmCluster cluster, LabNode node) {
+  public List<Usage> containers() {
     return Usage.containers(
         cluster
             .kubectl("get", "--raw", "/api/v1/nodes/" + node.name() + "/proxy/stats/summary")
@@ -18,7 +18,7 @@ record NodeUsage(KubeadmCluster cluster, LabNode node) {
   }
 
   /** Returns the container with this {@link Usage#name}. */
-  Usage container(String name) {
+  public Usage container(String name) {
     return containers().stream()
         .filter(container -> container.name().equals(name))
         .findFirst()

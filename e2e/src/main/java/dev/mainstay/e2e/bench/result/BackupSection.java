@@ -58,8 +58,7 @@ public final class BackupSection {
         columns count from the first command of [the restore](backup.md#restore): until the virtual IP lists the Nodes, and
         until the last `rejoin` has ended.
         """);
-    String old = BenchmarksPage.section(page, HEADING);
-    return old.isEmpty() ? page + "\n" + text : page.replace(old, text);
+    return BenchmarksPage.with(page, HEADING, text.toString());
   }
 
   private static String median(Row row, ToLongFunction<Backup> millis) {

@@ -25,6 +25,7 @@ public record BenchFiles(Path folder) {
 
   private static final String THROUGHPUT = "throughput.json";
   private static final String IDLE = "idle.json";
+  private static final String SERVICES = "services.json";
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -50,6 +51,15 @@ public record BenchFiles(Path folder) {
 
   public void write(IdleTable table) {
     write(folder.resolve(IDLE), json(table.rows()));
+  }
+
+  public void write(List<ServiceResult> results) {
+    write(folder.resolve(SERVICES), json(results));
+  }
+
+  /** Returns what was measured of Services before. */
+  public List<ServiceResult> services() {
+    return read(SERVICES, new TypeReference<List<ServiceResult>>() {}).orElse(List.of());
   }
 
   /** Returns the fault table that was measured before, or an empty one. */

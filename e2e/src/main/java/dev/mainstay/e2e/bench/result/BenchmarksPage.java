@@ -45,11 +45,18 @@ public final class BenchmarksPage {
                     .map(ThroughputSection::of)
                     .orElseGet(() -> section(before, ThroughputSection.HEADING)),
                 idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle),
-                section(before, BackupSection.HEADING))
+                section(before, BackupSection.HEADING),
+                section(before, ServicesSection.HEADING))
             .filter(section -> !section.isEmpty())
             .toList();
     return HEAD
         + (sections.isEmpty() ? "Nothing was measured yet.\n" : String.join("\n", sections));
+  }
+
+  /** Returns the page with this section in place of the former one, or else at its end. */
+  static String with(String page, String heading, String section) {
+    String old = section(page, heading);
+    return old.isEmpty() ? page + "\n" + section : page.replace(old, section);
   }
 
   /** Returns the section with this heading, or an empty text. */

@@ -1,0 +1,147 @@
+package dev.mainstay.e2e.bench.services;
+
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.bench.result.BenchFiles;
+import dev.mainstay.e2e.bench.result.Machine;
+import dev.mainstay.e2e.bench.result.ServiceResult;
+import dev.mainstay.e2e.bench.result.ServiceResult.Figures;
+import dev.mainstay.e2e.bench.result.ServiceRow;
+import dev.mainstay.e2e.bench.result.ServicesSection;
+import dev.mainstay.e2e.lab.Evidence;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.WebPods;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Measures Services of type LoadBalancer. All rows use one cluster, and each is saved at once. */
+public final class ServicesBenchMain {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final BenchFiles FILES =
+      new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
+
+  private final KubeadmCluster cluster = Mainstay.threeNodes("bench-services").workers(2).start();
+  private final Mainstay mainstay = Mainstay.install(cluster, "addressPools.enabled=true");
+  private final List<LabNode> workers =
+      cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
+  private final MainstayPool pool = new MainstayPool(new Pools(cluster));
+  private final KubernetesClient api =
+      new KubernetesClientBuilder().withConfig(Config.fromKubeconfig(cluster.kubeconfig())).build();
+  private @Nullable Balancer installed;
+
+  private ServicesBenchMain() {}
+
+  /** Exit code 1 if a row could not be measured, and 2 for wrong arguments. */
+  public static void main(String[] args) throws IOException {
+    try {
+      ServicesOptions options = options(args);
+      List<ServiceRow> agenda = options.agenda(FILES.services());
+      if (agenda.isEmpty()) {
+        System.out.println(
+            "Every row has a result. Name rows to measure them anew.\n" + ServicesOptions.USAGE);
+        writePage();
+      } else {
+        new ServicesBenchMain().run(agenda, options);
+      }
+    } catch (LabException e) {
+      System.err.println("\nThe bench FAILED: " + e.getMessage());
+      System.exit(1);
+    }
+    System.exit(0);
+  }
+
+  private static ServicesOptions options(String[] args) {
+    try {
+      return ServicesOptions.parse(args);
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage() + "\n" + ServicesOptions.USAGE);
+      System.exit(2);
+      throw e;
+    }
+  }
+
+  private void run(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
+    mainstay.applySamples();
+    mainstay.awaitSettled(3, 1, LIMIT);
+    new WebPods(cluster).startOn(workers);
+    List<String> failed = new ArrayList<>();
+    for (ServiceRow row : agenda) {
+      System.out.printf("row %d/%d: %s%n", agenda.indexOf(row) + 1, agenda.size(), row.id());
+      try {
+        Figures figures = measure(row, prepare(row.provider()), options.runs().orElse(row.runs()));
+        System.out.println(row.id() + ": " + figures.text());
+        save(new ServiceResult(row, Machine.now(), figures));
+      } catch (RuntimeException e) {
+        System.err.println(row.id() + " FAILED: " + e);
+        failed.add(row.id());
+        var _ = Evidence.keep();
+        cluster.faults().mendAll();
+      }
+    }
+    if (!failed.isEmpty()) {
+      throw new LabException("no new result for --rows " + String.join(",", failed));
+    }
+  }
+
+  /** Removes what the previous row has left, and installs the provider. */
+  private Balancer prepare(ServiceRow.Provider provider) {
+    api.services().inNamespace("default").withField("spec.type", "LoadBalancer").delete();
+    Balancer wanted =
+        switch (provider) {
+          case MAINSTAY -> pool;
+          case KUBE_VIP -> Peer.kubeVip(cluster);
+          case METALLB -> Peer.metalLb(cluster);
+        };
+    if (installed != null && !installed.equals(wanted)) {
+      installed.remove();
+    }
+    installed = wanted;
+    wanted.install();
+    if (provider == ServiceRow.Provider.MAINSTAY) {
+      pool.awaitHeld(0);
+    }
+    return wanted;
+  }
+
+  private Figures measure(ServiceRow row, Balancer balancer, int runs) {
+    var power = new PowerLoss(cluster, workers);
+    var changes = new ServiceChanges(mainstay, pool, api);
+    var costs = new Costs(mainstay, pool, api);
+    return switch (row) {
+      case POWER, POWER_KUBE_VIP, POWER_METALLB -> power.local(balancer, true, runs);
+      case NO_API, NO_API_KUBE_VIP, NO_API_METALLB -> power.local(balancer, false, runs);
+      case POWER_CLUSTER -> power.cluster(pool.pools(), runs);
+      case CREATE_CLUSTER -> changes.creation(false, runs);
+      case CREATE_LOCAL -> changes.creation(true, runs);
+      case CHURN -> changes.churn();
+      case IDLE_CLUSTER -> costs.idle(false);
+      case IDLE_LOCAL -> costs.idle(true);
+      case OTHER_SERVICES -> costs.otherServices();
+    };
+  }
+
+  private static void save(ServiceResult result) throws IOException {
+    FILES.write(
+        Stream.concat(
+                FILES.services().stream().filter(r -> r.row() != result.row()), Stream.of(result))
+            .toList());
+    writePage();
+  }
+
+  private static void writePage() throws IOException {
+    Path page = Checkout.root().resolve("docs/benchmarks.md");
+    Files.writeString(page, ServicesSection.into(Files.readString(page), FILES.services()));
+  }
+}

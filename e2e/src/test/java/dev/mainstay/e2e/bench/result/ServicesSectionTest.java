@@ -1,0 +1,93 @@
+package dev.mainstay.e2e.bench.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.bench.result.ServiceResult.Churn;
+import dev.mainstay.e2e.bench.result.ServiceResult.Figures;
+import dev.mainstay.e2e.bench.result.ServiceResult.Growth;
+import dev.mainstay.e2e.bench.result.ServiceResult.Idle;
+import dev.mainstay.e2e.bench.result.ServiceResult.Times;
+import dev.mainstay.e2e.bench.result.ServiceRow.Provider;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServicesSectionTest {
+  private static final List<ServiceResult> RESULTS =
+      List.of(
+          result(ServiceRow.OTHER_SERVICES, new Growth(120, 131)),
+          result(ServiceRow.POWER, new Times(List.of(400L, 300L, 350L), 60_000)),
+          result(ServiceRow.POWER_METALLB, new Times(List.of(3400L), 60_000)),
+          result(ServiceRow.NO_API_KUBE_VIP, new Times(List.of(60_000L, 60_000L), 60_000)),
+          result(ServiceRow.CHURN, new Churn(0, 0, 0, 9000)),
+          result(
+              ServiceRow.IDLE_LOCAL,
+              new Idle(List.of(new Idle.Pod("a", 1.5, 40), new Idle.Pod("b", 2.5, 41)))));
+
+  private static ServiceResult result(ServiceRow row, Figures figures) {
+    return new ServiceResult(row, new Machine(2, 8000, "6.1"), figures);
+  }
+
+  @Test
+  void tableHasEachResultAndSaysWhetherItMeetsItsGoal() {
+    // When
+    String page = ServicesSection.into("# Benchmarks\n", RESULTS);
+
+    // Then
+    assertThat(page)
+        .contains(
+            """
+            Measured with `make bench-services` on 2 cores, 8000 MiB memory, kernel 6.1.
+
+            | what | provider | result | goal |
+            |---|---|---|---|
+            | the holder loses its power, Local | Mainstay | min 300 ms, median 350 ms, p99 400 ms (3 runs) | p99 450 ms: met |
+            | the holder loses its power, Local | MetalLB 0.16.2 | 3400 ms (1 run) | ten times Mainstay's median: **missed** |
+            | the holder loses its power, Local, no API | kube-vip 1.2.1 | not within 60 s (2 runs) |  |
+            | 50 Services created and deleted under load | Mainstay | 0 moves of other addresses, 0 of the API's; 0 of 9000 requests failed | none: met |
+            | 64 addresses in use, idle, Local | Mainstay | a 1.5 %, 40 MiB; b 2.5 %, 41 MiB | 2 % on each node: **missed** |
+            | 5 000 Services of other types | Mainstay | +11 MiB, from 120 to 131 MiB | +10 MiB: **missed** |
+
+            """);
+  }
+
+  @Test
+  void sectionReplacesItsFormerTextAndSurvivesTheOtherBenchmarks() {
+    // Given
+    String before = ServicesSection.into("# Benchmarks\n\n## Services\n\nstale\n", RESULTS);
+
+    // When
+    String page =
+        BenchmarksPage.of(
+            before, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY);
+
+    // Then
+    assertThat(page).endsWith(ServicesSection.into("", RESULTS)).doesNotContain("stale");
+  }
+
+  @Test
+  void resultsAreReadAsTheyWereWritten(@TempDir Path folder) {
+    // When
+    new BenchFiles(folder).write(RESULTS);
+
+    // Then
+    assertThat(new BenchFiles(folder).services()).isEqualTo(RESULTS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KUBE_VIP, kube-vip", "METALLB, metallb"})
+  void peerIsNamedWithTheVersionThatTheLabBuilds(Provider peer, String folder) {
+    // When
+    String version = peer.label().substring(peer.label().indexOf(' ') + 1);
+
+    // Then
+    assertThat(Checkout.root().resolve("e2e/lab/" + folder + "/go.mod"))
+        .content()
+        .contains("/" + folder + " v" + version + "\n");
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mainstay.e2e.bench.services;
+
+import org.jspecify.annotations.NullMarked;
