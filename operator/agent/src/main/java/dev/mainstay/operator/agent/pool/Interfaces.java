@@ -12,6 +12,9 @@ import java.util.TreeSet;
 
 /** Tells the pool's addresses on the node's interfaces from the node's own ones. */
 final class Interfaces {
+  /** The interface on which kube-proxy in IPVS mode puts every Service's address. */
+  static final String IPVS = "kube-ipvs0";
+
   private Interfaces() {}
 
   /**
@@ -24,7 +27,7 @@ final class Interfaces {
     duties.forEach(duty -> ours.add(duty.address()));
     Set<IpAddress> held = new TreeSet<>();
     for (Link link : links) {
-      if (!link.loopback() && !link.name().equals(PoolAgent.IPVS)) {
+      if (!link.loopback() && !link.name().equals(IPVS)) {
         for (IpPrefix prefix : link.addresses()) {
           if (prefix.isHost() && ours.contains(prefix.address())) {
             held.add(prefix.address());
@@ -36,15 +39,15 @@ final class Interfaces {
   }
 
   /**
-   * The interfaces for the report. An address without a subnet that follows another one belongs to
-   * some pool or endpoint, and comes and goes.
+   * The interfaces for the report. The operator keeps their addresses out of the pool, because
+   * keepalived would remove them, and one of them may be the API's.
    */
   static List<Nic> own(List<Link> links, Set<IpAddress> held) {
     List<Nic> nics = new ArrayList<>();
     for (Link link : links) {
       List<IpPrefix> own = new ArrayList<>();
       for (IpPrefix prefix : link.addresses()) {
-        if (!prefix.isHost() || (own.isEmpty() && !held.contains(prefix.address()))) {
+        if (!prefix.isHost() || !held.contains(prefix.address())) {
           own.add(prefix);
         }
       }

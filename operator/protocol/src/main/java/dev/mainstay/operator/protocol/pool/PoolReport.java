@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param problem why this node cannot hold addresses, or has not taken the newest text, with the
  *     remedy; empty text if all is well
  * @param ipvs whether kube-proxy runs in IPVS mode here
- * @param interfaces without the addresses of pools
+ * @param interfaces without the addresses that the node holds for this pool
  * @param addresses those that are in use, on this node, or on a foreign machine
  */
 public record PoolReport(
