@@ -85,7 +85,12 @@
 </ol>
 @endif
 @endfor
-
+@if(!view.services().isEmpty())
+<h2>Addresses of Services</h2>
+@for(var row : view.services())
+<p><strong>${row.address()}</strong> (${row.pool()}) <span class="${row.holders() == null ? "unknown" : row.good() ? "good" : "bad"}">${row.holderText()}</span>: ${String.join(", ", row.services())}</p>
+@endfor
+@endif
 <h2>Last moves</h2>
 @if(view.moves().isEmpty())
 <p>No move and no outage since this replica started.</p>

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes core/v1 Events into the namespace {@code default}, where kubectl looks for those of
- * cluster-scoped objects.
+ * Writes core/v1 Events into the namespace of their object. For a cluster-scoped one, kubectl looks
+ * in {@code default}.
  */
 public final class KubeEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubeEventRecorder.class);
@@ -49,11 +49,13 @@ public final class KubeEventRecorder implements EventRecorder {
         .addKeyValue("name", on.getMetadata().getName())
         .addKeyValue("reason", reason.text())
         .log(cut);
+    String own = on.getMetadata().getNamespace();
+    String namespace = own == null ? NAMESPACE : own;
     var event =
         new EventBuilder()
             .withNewMetadata()
             .withGenerateName(on.getMetadata().getName() + ".")
-            .withNamespace(NAMESPACE)
+            .withNamespace(namespace)
             .endMetadata()
             .withType(type)
             .withReason(reason.text())
@@ -70,11 +72,12 @@ public final class KubeEventRecorder implements EventRecorder {
             .withApiVersion(on.getApiVersion())
             .withKind(on.getKind())
             .withName(on.getMetadata().getName())
+            .withNamespace(own)
             .withUid(on.getMetadata().getUid())
             .endInvolvedObject()
             .build();
     try {
-      client.v1().events().inNamespace(NAMESPACE).resource(event).create();
+      client.v1().events().inNamespace(namespace).resource(event).create();
     } catch (KubernetesClientException e) {
       LOG.atWarn().addKeyValue("error", e.getMessage()).log("event not written");
     }

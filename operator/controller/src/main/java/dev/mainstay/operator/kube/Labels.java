@@ -14,6 +14,7 @@ public final class Labels {
   public static final String NAME = "app.kubernetes.io/name";
   public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   public static final String ENDPOINT = "mainstay.dev/endpoint";
+  public static final String POOL = "mainstay.dev/pool";
   public static final String COMPONENT = "mainstay.dev/component";
   public static final String CONFIG_HASH = "mainstay.dev/config-hash";
   public static final String CA_HASH = "mainstay.dev/ca-hash";
@@ -25,7 +26,7 @@ public final class Labels {
 
   /**
    * On a DaemonSet whose pods add virtual IPs to their node, and on an EndpointSlice that leads to
-   * one: these addresses.
+   * one: these addresses. Set by users on a Service: the addresses that it asks for.
    */
   public static final String ADDRESSES = "mainstay.dev/addresses";
 

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.kube;
 
-/** Names of the operands of one ControlPlaneEndpoint. */
+/** Names of the operands of one resource. */
 public final class Names {
   private Names() {}
 
@@ -10,6 +10,11 @@ public final class Names {
 
   public static String loadBalancerConfig(String endpoint, String hash) {
     return "mainstay-" + endpoint + "-lb-" + hash;
+  }
+
+  /** Of the DaemonSet and the ConfigMap of an AddressPool. */
+  public static String pool(String pool) {
+    return "mainstay-pool-" + pool;
   }
 
   public static String vip(String endpoint) {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.kube;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -31,6 +32,11 @@ public final class StatusWriter {
 
   private StatusWriter() {}
 
+  /** Sends the status that {@code carrier} has, and returns the resource. */
+  public static <P extends HasMetadata> P apply(KubernetesClient client, P carrier) {
+    return client.resource(carrier).subresource("status").patch(PATCH);
+  }
+
   /**
    * Writes the status that {@code carrier} has to {@code resource}.
    *
@@ -44,7 +50,7 @@ public final class StatusWriter {
               resource,
               context,
               read -> carrier,
-              fresh -> context.getClient().resource(fresh).subresource("status").patch(PATCH),
+              fresh -> apply(context.getClient(), fresh),
               0, // no retry: it would write the same status to the newer version
               0,
               0);

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
@@ -35,7 +36,10 @@ final class ConditionMetrics {
   }
 
   /** Called before each scrape. */
-  void refresh(Collection<ControlPlaneEndpoint> endpoints, Collection<EtcdTopology> topologies) {
+  void refresh(
+      Collection<ControlPlaneEndpoint> endpoints,
+      Collection<EtcdTopology> topologies,
+      Collection<AddressPool> pools) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     List<MultiGauge.Row<?>> checked = new ArrayList<>();
     for (ControlPlaneEndpoint endpoint : endpoints) {
@@ -47,6 +51,11 @@ final class ConditionMetrics {
       var status = Optional.ofNullable(topology.getStatus());
       status.map(s -> s.conditions()).ifPresent(all -> addConditions(rows, topology, all));
       status.map(s -> s.probe()).map(p -> p.time()).ifPresent(at -> addTime(checked, topology, at));
+    }
+    for (AddressPool pool : pools) {
+      var status = Optional.ofNullable(pool.getStatus());
+      status.map(s -> s.conditions()).ifPresent(all -> addConditions(rows, pool, all));
+      status.map(s -> s.probe()).map(p -> p.time()).ifPresent(at -> addTime(checked, pool, at));
     }
     conditions.register(rows, true);
     times.register(checked, true);

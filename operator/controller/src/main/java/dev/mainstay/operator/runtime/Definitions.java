@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.kube.EventRecorder;
@@ -32,8 +33,11 @@ final class Definitions {
   private final KubernetesClient client;
   private final EventRecorder events;
   private final ObjectMapper json;
+  private final boolean withPools;
 
-  Definitions(KubernetesClient client, EventRecorder events, ObjectMapper json) {
+  /** {@code withPools}: whether the operator serves AddressPools, and may read them. */
+  Definitions(KubernetesClient client, EventRecorder events, ObjectMapper json, boolean withPools) {
+    this.withPools = withPools;
     this.client = client;
     this.events = events;
     this.json = json;
@@ -43,6 +47,9 @@ final class Definitions {
   void check() {
     check(ControlPlaneEndpoint.class);
     check(EtcdTopology.class);
+    if (withPools) {
+      check(AddressPool.class);
+    }
   }
 
   private <T extends CustomResource<?, ?>> void check(Class<T> kind) {

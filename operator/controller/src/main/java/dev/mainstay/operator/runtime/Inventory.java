@@ -3,12 +3,12 @@ package dev.mainstay.operator.runtime;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.OnChange;
 import dev.mainstay.operator.token.StatusToken;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.List;
@@ -96,26 +96,7 @@ final class Inventory implements AutoCloseable {
 
   private static <T extends HasMetadata> CompletableFuture<Void> started(
       SharedIndexInformer<T> informer, Runnable onChange) {
-    informer.addEventHandler(calling(onChange));
+    informer.addEventHandler(OnChange.calling(onChange));
     return informer.start().toCompletableFuture();
-  }
-
-  private static <T extends HasMetadata> ResourceEventHandler<T> calling(Runnable onChange) {
-    return new ResourceEventHandler<>() {
-      @Override
-      public void onAdd(T added) {
-        onChange.run();
-      }
-
-      @Override
-      public void onUpdate(T before, T after) {
-        onChange.run();
-      }
-
-      @Override
-      public void onDelete(T gone, boolean unknown) {
-        onChange.run();
-      }
-    };
   }
 }

@@ -20,6 +20,11 @@ import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.pool.KnownPools;
+import dev.mainstay.operator.pool.PoolDependencies;
+import dev.mainstay.operator.pool.PoolLoop;
+import dev.mainstay.operator.pool.PoolMetrics;
+import dev.mainstay.operator.pool.cluster.Agents;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.token.TokenSecret;
@@ -72,6 +77,8 @@ public final class Main {
   private final Surroundings surroundings;
   private final MetricsPort etcdMetrics;
   private final EtcdWatches etcd;
+  private final Optional<PoolDependencies> pools;
+  private final KnownPools knownPools;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Metrics reconcileMetrics = ReconcileMetrics.of(registry);
@@ -116,6 +123,15 @@ public final class Main {
             new FaultTolerance(observer, clock),
             new EtcdMemory(settings.stateDir(), json, threads),
             settings.httpPort());
+    var agents = new Agents(() -> targets.token().token(), threads, System::nanoTime);
+    knownPools = new KnownPools(agents);
+    pools =
+        settings
+            .pools()
+            .map(
+                on ->
+                    new PoolDependencies(
+                        on, agents, new PoolMetrics(registry), json, clock, System::nanoTime));
   }
 
   /** Exits with status 2 if an environment variable is missing or malformed. */
@@ -175,6 +191,9 @@ public final class Main {
         new Session(
             client.get(), settings, threads, targets, this::watchTargets, this::reconcilers)) {
       session = open;
+      if (pools.isPresent()) {
+        knownPools.watch(client.get());
+      }
       readiness.reached();
       String server = client.get().getMasterUrl().toString();
       open.watch(() -> ending || servers.isExcluded(server));
@@ -182,6 +201,7 @@ public final class Main {
       LOG.atWarn().addKeyValue("error", e.toString()).log("API session broke off");
     } finally {
       session = null;
+      knownPools.stop();
     }
   }
 
@@ -220,7 +240,8 @@ public final class Main {
             events,
             clock),
         new TokenSecret(client, settings.namespace(), clock),
-        new Definitions(client, events, json),
+        new Definitions(client, events, json, pools.isPresent()),
+        () -> pools.map(on -> new PoolLoop(on, client, nodes, events)),
         reconcileMetrics);
   }
 
@@ -230,7 +251,14 @@ public final class Main {
     ReplicaMetrics.register(registry, this::leading, () -> session != null);
     var reports =
         new ReplicaReports(
-            settings.node(), clock, observer, targets, etcd, () -> session != null, this::leading);
+            settings.node(),
+            clock,
+            observer,
+            targets,
+            etcd,
+            knownPools,
+            () -> session != null,
+            this::leading);
     return new HttpPages(
             new InetSocketAddress(settings.httpPort()),
             threads,
@@ -247,7 +275,8 @@ public final class Main {
               Session open = session;
               conditionMetrics.refresh(
                   open == null ? List.of() : open.inventory().endpoints(),
-                  open == null ? List.of() : open.inventory().topologies());
+                  open == null ? List.of() : open.inventory().topologies(),
+                  open == null ? List.of() : knownPools.all());
               return registry.scrape();
             })
         .text(MetricsPort.PATH, etcdMetrics::excerpt)

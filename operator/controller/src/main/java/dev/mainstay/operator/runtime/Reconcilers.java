@@ -5,12 +5,15 @@ import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDep
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.pool.PoolLoop;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +34,14 @@ final class Reconcilers implements AutoCloseable {
   private final ReconcileThreads threads = new ReconcileThreads();
   private final Operator operator;
   private final Thread upkeep;
+  private final Optional<PoolLoop> pools;
 
   /**
    * Returns when every cache is filled. If the thread is interrupted before that, everything is
    * stopped and an IllegalStateException is thrown.
    *
    * @param definitions checked now and every hour
+   * @param startPools gives nothing while address pools are turned off
    * @param metrics gets durations and errors
    */
   Reconcilers(
@@ -45,6 +50,7 @@ final class Reconcilers implements AutoCloseable {
       EtcdTopologyReconciler etcd,
       TokenSecret token,
       Definitions definitions,
+      Supplier<Optional<PoolLoop>> startPools,
       Metrics metrics) {
     operator =
         new Operator(
@@ -69,6 +75,7 @@ final class Reconcilers implements AutoCloseable {
     // after a minute.
     token.keep();
     start();
+    pools = startPools.get();
     upkeep =
         Thread.ofVirtual().name("upkeep").start(() -> keepUp(token, definitions, endpoint.peers()));
   }
@@ -105,6 +112,7 @@ final class Reconcilers implements AutoCloseable {
   @Override
   public void close() {
     upkeep.interrupt();
+    pools.ifPresent(PoolLoop::close);
     threads.close(TO_FINISH);
     operator.stop();
   }

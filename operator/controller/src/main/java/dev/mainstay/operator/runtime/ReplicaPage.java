@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.report.EtcdPage;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.web.StatusView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,15 +20,16 @@ record ReplicaPage(
     boolean apiReachable,
     boolean leading,
     List<EndpointReport> endpoints,
-    List<EtcdReport> etcd) {
+    List<EtcdReport> etcd,
+    PoolPage pools) {
 
   String text() {
-    return seenFrom() + "\n\n" + EndpointPage.of(endpoints, now) + EtcdPage.of(etcd);
+    return seenFrom() + "\n\n" + EndpointPage.of(endpoints, now) + EtcdPage.of(etcd) + pools.text();
   }
 
   /** The same for a browser. */
   StatusView view() {
-    return StatusView.of(seenFrom(), endpoints, etcd, now, text());
+    return StatusView.of(seenFrom(), endpoints, etcd, pools, now, text());
   }
 
   private String seenFrom() {

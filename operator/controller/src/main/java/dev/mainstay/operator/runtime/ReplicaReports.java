@@ -7,6 +7,8 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.KnownPools;
+import dev.mainstay.operator.pool.report.PoolPage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -21,19 +23,36 @@ record ReplicaReports(
     EndpointObserver observer,
     Targets targets,
     EtcdWatches etcd,
+    KnownPools pools,
     BooleanSupplier apiReachable,
     BooleanSupplier leading) {
   ReplicaPage page() {
     Instant now = clock.instant();
+    List<EndpointReport> endpoints = endpoints(now);
     return new ReplicaPage(
         node,
         now,
         apiReachable.getAsBoolean(),
         leading.getAsBoolean(),
-        observer.endpoints().stream()
-            .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
-            .toList(),
-        etcd.reports());
+        endpoints,
+        etcd.reports(),
+        poolPage(endpoints));
+  }
+
+  private List<EndpointReport> endpoints(Instant now) {
+    return observer.endpoints().stream()
+        .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
+        .toList();
+  }
+
+  private PoolPage poolPage(List<EndpointReport> endpoints) {
+    return pools.page(
+        address ->
+            endpoints.stream()
+                .flatMap(endpoint -> endpoint.addresses().stream())
+                .filter(vip -> vip.address().equals(address) && !vip.routed())
+                .findFirst()
+                .map(vip -> vip.onNodes().stream().sorted().toList()));
   }
 
   PeerTransitions.Observations observations() {
@@ -57,6 +76,9 @@ record ReplicaReports(
     List<EtcdReport> reports = etcd.reports();
     page.put("etcd", reports.getFirst());
     page.put("moreEtcd", reports.subList(1, reports.size()));
+    if (!pools.all().isEmpty()) {
+      page.put("poolAddresses", poolPage(endpoints(clock.instant())).rows());
+    }
     return page;
   }
 }

@@ -6,6 +6,8 @@ import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.pool.cluster.PoolSettings;
+import dev.mainstay.operator.pool.dataplane.OperandSettings;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcdSecrets folder with one folder for each Secret that the chart names
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
  * @param backup null unless the chart allows backups
+ * @param addressPools which Services get addresses
  */
 public record Settings(
     String pod,
@@ -47,7 +50,17 @@ public record Settings(
     Path etcdCertificates,
     Path etcdSecrets,
     int etcdMetricsPort,
-    @Nullable BackupSettings backup) {
+    @Nullable BackupSettings backup,
+    AddressPools addressPools) {
+
+  /** Which Services of type LoadBalancer get addresses. */
+  public enum AddressPools {
+    OFF,
+    /** Those with Mainstay's class. */
+    CLASS,
+    /** Also those without a class. */
+    ALL
+  }
 
   /**
    * Throws IllegalArgumentException with a message that names all missing and malformed variables.
@@ -71,7 +84,8 @@ public record Settings(
             Path.of(env.getOrDefault("MAINSTAY_ETCD_CERT_DIR", "/run/mainstay/etcd")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
             reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381),
-            reader.backup());
+            reader.backup(),
+            reader.addressPools());
     reader.complain();
     return settings;
   }
@@ -83,6 +97,14 @@ public record Settings(
     return secret.isEmpty()
         ? TlsFiles.ofHost(etcdCertificates)
         : TlsFiles.ofSecret(etcdSecrets.resolve(secret), namespace, secret);
+  }
+
+  /** Empty while the chart has address pools turned off. */
+  Optional<PoolSettings> pools() {
+    var operands = new OperandSettings(namespace, images.standard(), pullSecrets);
+    return Optional.of(
+            new PoolSettings(addressPools == AddressPools.ALL, operands, apiPort, httpPort))
+        .filter(_ -> addressPools != AddressPools.OFF);
   }
 
   /** Whose certificates for etcd are on this node now. */
@@ -133,6 +155,19 @@ public record Settings(
         wrong.append(' ').append(name).append(" is not the JSON of this version;");
         return null;
       }
+    }
+
+    AddressPools addressPools() {
+      String name = "MAINSTAY_ADDRESS_POOLS";
+      return switch (env.getOrDefault(name, "")) {
+        case "" -> AddressPools.OFF;
+        case "class" -> AddressPools.CLASS;
+        case "all" -> AddressPools.ALL;
+        default -> {
+          wrong.append(' ').append(name).append(" is neither class nor all;");
+          yield AddressPools.OFF;
+        }
+      };
     }
 
     int port(String name, int fallback) {

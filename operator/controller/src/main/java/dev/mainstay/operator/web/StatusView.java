@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.report.BackupLine;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param seenFrom sentence with the node of this replica and the time
  * @param nodes every control-plane node that is known, by name
  * @param mayGoDown which nodes may be taken down now, and why not the others
+ * @param services the addresses of the pools that are in use
  * @param moves newest first
  * @param text the whole page for terminals, which has all details
  */
@@ -35,6 +37,7 @@ public record StatusView(
     List<Node> nodes,
     String mayGoDown,
     List<Etcd> etcd,
+    List<PoolPage.Row> services,
     List<TimelineEntry> moves,
     String text) {
 
@@ -98,6 +101,7 @@ public record StatusView(
       String seenFrom,
       List<EndpointReport> endpoints,
       List<EtcdReport> topologies,
+      PoolPage pools,
       Instant now,
       String text) {
     TreeSet<String> names = new TreeSet<>();
@@ -113,6 +117,7 @@ public record StatusView(
         names.stream().map(name -> node(name, endpoints, topologies)).toList(),
         mayGoDown(topologies),
         topologies.stream().map(StatusView::etcd).toList(),
+        pools.rows(),
         TimelineEntry.all(endpoints),
         text);
   }

@@ -158,7 +158,7 @@ class AlertMetricsTest {
       MeterRegistry tagged = new CompositeMeterRegistry().add(registry);
       tagged.config().commonTags("topology", "backed-up");
       new BackupMetrics(tagged).show(BackupSamples.status("cp-1", Instant.EPOCH));
-      new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of());
+      new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of(), List.of());
       return registry.scrape();
     }
   }

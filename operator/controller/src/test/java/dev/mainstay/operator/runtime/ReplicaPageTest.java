@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.report.PoolPage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +33,8 @@ class ReplicaPageTest {
 
     // When
     String page =
-        new ReplicaPage("cp-2", NOW, false, false, List.of(endpoint), List.of(etcd)).text();
+        new ReplicaPage("cp-2", NOW, false, false, List.of(endpoint), List.of(etcd), PoolPage.EMPTY)
+            .text();
 
     // Then
     assertThat(page)

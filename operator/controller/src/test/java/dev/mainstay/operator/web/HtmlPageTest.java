@@ -16,6 +16,7 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -66,7 +67,8 @@ class HtmlPageTest {
         new EtcdReport("main", "cp-3", null, null, false, etcd("main", ETCD).status(), plan);
 
     // When
-    String html = HtmlPage.of(StatusView.of("", List.of(), List.of(report), NOW, ""));
+    String html =
+        HtmlPage.of(StatusView.of("", List.of(), List.of(report), PoolPage.EMPTY, NOW, ""));
 
     // Then
     assertThat(html)
@@ -108,7 +110,7 @@ class HtmlPageTest {
     var topologies = List.of(etcd("events", events), etcd("main", ETCD));
 
     // When
-    StatusView view = StatusView.of("", List.of(), topologies, NOW, "");
+    StatusView view = StatusView.of("", List.of(), topologies, PoolPage.EMPTY, NOW, "");
 
     // Then
     assertThat(view.nodes())
@@ -152,7 +154,8 @@ class HtmlPageTest {
     var endpoint = EndpointReport.of("main", seen, List.of(), NOW);
 
     // When
-    StatusView view = StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), NOW, "");
+    StatusView view =
+        StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), PoolPage.EMPTY, NOW, "");
 
     // Then
     assertThat(view.nodes()).extracting(Node::etcd).containsExactly(Fact.UNKNOWN);
@@ -201,6 +204,7 @@ class HtmlPageTest {
         "Seen from node cp-3.",
         List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
         topologies,
+        PoolPage.EMPTY,
         NOW,
         "the text page\n");
   }

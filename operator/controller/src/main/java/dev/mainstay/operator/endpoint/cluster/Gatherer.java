@@ -25,9 +25,11 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.PoolClaims;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -153,10 +155,13 @@ public final class Gatherer {
     Set<IpAddress> served = served(addresses, written.values(), daemonSets.values(), view);
     ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
     List<NamedServer> servers = cluster.servers().now();
+    List<ConfigMap> allConfigMaps = sources.configMaps.list(c -> true).toList();
+    var pools = PoolClaims.of(allConfigMaps);
+    List<IpAddress> unserved = addresses.stream().filter(a -> !served.contains(a)).toList();
     Numbers numbers =
         allocations.numbers(
             endpoint,
-            sources.configMaps.list(c -> true).toList(),
+            allConfigMaps,
             sources.endpoints.list(e -> true).map(e -> e.getMetadata().getName()).collect(toSet()));
     Surroundings.Findings found =
         surroundings.apply(
@@ -164,7 +169,7 @@ public final class Gatherer {
                 apiServers(nodes),
                 facts.apiPort(),
                 names(view, servers),
-                addresses.stream().filter(a -> !served.contains(a)).collect(toSet()),
+                Set.copyOf(unserved),
                 endpoint.getSpec().port(),
                 numbers.slots().portsToTry()));
     DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
@@ -190,8 +195,10 @@ public final class Gatherer {
         served,
         planes,
         previous,
-        numbers.mayBeGiven(addresses, found.listening()),
-        numbers.slots().foreignRouterIds(),
+        Verdict.strictest(
+            List.of(
+                numbers.mayBeGiven(addresses, found.listening()), pools.leaveFree(name, unserved))),
+        pools.routerIdsAnd(numbers.slots().foreignRouterIds()),
         numbers.leftovers(),
         departures.of(name, previous, nodes, labels, memory.leaving),
         view,
@@ -210,7 +217,7 @@ public final class Gatherer {
             view,
             cluster.kubeVip()::holder,
             FormerOwners.isAwaited(written.values()),
-            numbers.slots().others().isEmpty()),
+            numbers.slots().others().isEmpty() && pools.configs().isEmpty()),
         found);
   }
 

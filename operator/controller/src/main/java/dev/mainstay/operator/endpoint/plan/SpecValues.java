@@ -38,12 +38,11 @@ public final class SpecValues {
   }
 
   public static Timing timing(Profile profile) {
-    return new Timing(
-        switch (profile) {
-          case Fast -> 50;
-          case Balanced -> 100;
-          case Relaxed -> 1000;
-        });
+    return switch (profile) {
+      case Fast -> Timing.FAST;
+      case Balanced -> Timing.BALANCED;
+      case Relaxed -> Timing.RELAXED;
+    };
   }
 
   /** Finds the place on one node; empty if there is none, or if its agent never reported. */

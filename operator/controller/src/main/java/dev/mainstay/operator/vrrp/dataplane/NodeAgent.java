@@ -25,9 +25,11 @@ import java.util.Map;
  * watch and reload another one.
  */
 public final class NodeAgent {
+  public static final String JAVA = "/opt/java/bin/java";
+
   private static final String RUN = "/run/mainstay";
   // A program in the same pod needs about a second to give up the addresses.
-  private static final long GRACE_SECONDS = 10L;
+  public static final long GRACE_SECONDS = 10L;
 
   private static final int OWNER_READS = 0400;
 
@@ -68,27 +70,29 @@ public final class NodeAgent {
   }
 
   private static ContainerBuilder agent(ChildSettings settings) {
-    int port = new PortSlot(settings.slot()).statusPort();
-    return base(
-            settings,
-            "agent",
-            "/opt/java/bin/java",
-            "dev.mainstay.operator.agent.runtime.AgentMain")
+    ContainerBuilder agent =
+        base(settings, "agent", JAVA, "dev.mainstay.operator.agent.runtime.AgentMain")
+            .addToEnv(env("MAINSTAY_HTTP_PORT", Integer.toString(settings.pagePort())))
+            .addToVolumeMounts(runMount(), readOnly("vip", "/etc/mainstay/vip"))
+            // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
+            // NET_BIND_SERVICE is for the port from which the load balancers take commands.
+            // SYS_NICE
+            // is for the thread that has to notice the loss of an address before a backup takes
+            // over.
+            .withSecurityContext(
+                Operand.user(0, "NET_ADMIN", "NET_BIND_SERVICE", "NET_RAW", "SYS_NICE").build());
+    return serving(agent, new PortSlot(settings.slot()).statusPort());
+  }
+
+  /** Adds what every agent needs: the options of its JVM, the tokens and the port of its pages. */
+  public static ContainerBuilder serving(ContainerBuilder agent, int port) {
+    return agent
         .addToEnv(
-            env("MAINSTAY_HTTP_PORT", Integer.toString(settings.pagePort())),
             // In the image, this variable has the options of the operator.
             env("JDK_JAVA_OPTIONS", "@/app/agent.options"),
             // glibc reserves memory for each core otherwise, and the agent rarely uses two at once.
             env("MALLOC_ARENA_MAX", "1"))
-        .addToVolumeMounts(
-            runMount(),
-            readOnly("vip", "/etc/mainstay/vip"),
-            readOnly("token", "/etc/mainstay/token"))
-        // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
-        // NET_BIND_SERVICE is for the port from which the load balancers take commands. SYS_NICE is
-        // for the thread that has to notice the loss of an address before a backup takes over.
-        .withSecurityContext(
-            Operand.user(0, "NET_ADMIN", "NET_BIND_SERVICE", "NET_RAW", "SYS_NICE").build())
+        .addToVolumeMounts(readOnly("token", "/etc/mainstay/token"))
         // A PodMonitor finds the port by its name. On the node's network both numbers are the same.
         .addNewPort()
         .withName("status")
@@ -115,7 +119,7 @@ public final class NodeAgent {
     return new VolumeMountBuilder().withName("run").withMountPath(RUN).build();
   }
 
-  private static Volume run() {
+  public static Volume run() {
     return new VolumeBuilder()
         .withName("run")
         .withNewEmptyDir()
@@ -139,7 +143,7 @@ public final class NodeAgent {
    * Digests of the tokens that may read the status. The volume is optional, because a missing
    * Secret must not keep the pod from starting.
    */
-  private static Volume acceptedTokens() {
+  public static Volume acceptedTokens() {
     return new VolumeBuilder()
         .withName("token")
         .withNewSecret()

@@ -8,6 +8,9 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -22,10 +25,12 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parts that the DaemonSets share.
@@ -47,7 +52,24 @@ public final class Operand {
       String component,
       Map<String, String> annotations,
       PodSpecBuilder pod) {
-    Map<String, String> labels = new TreeMap<>(Labels.operand(settings.endpoint(), component));
+    var metadata =
+        new ObjectMetaBuilder()
+            .withName(name)
+            .withNamespace(settings.namespace())
+            .withLabels(new TreeMap<>(Labels.operand(settings.endpoint(), component)))
+            .withAnnotations(
+                Map.of(Labels.SEATED, String.join(",", new TreeSet<>(settings.seated()))))
+            .build();
+    return daemonSet(
+        metadata,
+        Map.of(Labels.ENDPOINT, settings.endpoint(), Labels.COMPONENT, component),
+        annotations,
+        onNodes(pod, places(settings.nodeSelector(), settings.seated()), settings.pullSecrets()));
+  }
+
+  /** Lets the pod run on the network of these nodes, whatever taints they have. */
+  public static PodSpec onNodes(
+      PodSpecBuilder pod, List<NodeSelectorTerm> places, List<String> pullSecrets) {
     pod.withHostNetwork(true)
         // The pods resolve no names, and they start before the cluster's DNS.
         .withDnsPolicy("Default")
@@ -57,38 +79,40 @@ public final class Operand {
         .withNewAffinity()
         .withNewNodeAffinity()
         .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-        .withNodeSelectorTerms(places(settings))
+        .withNodeSelectorTerms(places)
         .endRequiredDuringSchedulingIgnoredDuringExecution()
         .endNodeAffinity()
         .endAffinity()
         .addNewToleration()
         .withOperator("Exists")
         .endToleration();
-    for (String secret : settings.pullSecrets()) {
+    for (String secret : pullSecrets) {
       pod.addToImagePullSecrets(new LocalObjectReference(secret));
     }
+    return pod.build();
+  }
+
+  /** The pods get the labels of the DaemonSet. {@code selector}: those that no other one has. */
+  public static DaemonSet daemonSet(
+      ObjectMeta metadata,
+      Map<String, String> selector,
+      Map<String, String> annotations,
+      PodSpec pod) {
     return new DaemonSetBuilder()
-        .withNewMetadata()
-        .withName(name)
-        .withNamespace(settings.namespace())
-        .withLabels(labels)
-        .withAnnotations(Map.of(Labels.SEATED, String.join(",", new TreeSet<>(settings.seated()))))
-        .endMetadata()
+        .withMetadata(metadata)
         .withNewSpec()
         .withNewSelector()
-        .withMatchLabels(
-            new TreeMap<>(
-                Map.of(Labels.ENDPOINT, settings.endpoint(), Labels.COMPONENT, component)))
+        .withMatchLabels(new TreeMap<>(selector))
         .endSelector()
         .withNewUpdateStrategy()
         .withType(ON_DELETE)
         .endUpdateStrategy()
         .withNewTemplate()
         .withNewMetadata()
-        .withLabels(labels)
+        .withLabels(metadata.getLabels())
         .withAnnotations(new TreeMap<>(annotations))
         .endMetadata()
-        .withSpec(pod.build())
+        .withSpec(pod)
         .endTemplate()
         .endSpec()
         .build();
@@ -98,13 +122,13 @@ public final class Operand {
    * The selected nodes, plus the nodes that run VRRP, listed by name. With a node selector alone, a
    * node that loses its label would lose all its pods at once, even the holder.
    */
-  private static List<NodeSelectorTerm> places(ChildSettings settings) {
+  public static List<NodeSelectorTerm> places(
+      @Nullable Map<String, String> labels, Collection<String> seated) {
     List<NodeSelectorTerm> places = new ArrayList<>();
-    Map<String, String> labels = settings.nodeSelector();
     if (labels != null) {
       places.add(selected(labels));
     }
-    for (String node : new TreeSet<>(settings.seated())) {
+    for (String node : new TreeSet<>(seated)) {
       var named = new NodeSelectorRequirement("metadata.name", "In", List.of(node));
       places.add(new NodeSelectorTerm(List.of(), List.of(named)));
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.vrrp.dataplane;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 
@@ -9,11 +10,15 @@ public final class VipDaemonSet {
 
   /** The DaemonSet as it is applied. */
   public static DaemonSet of(ChildSettings settings) {
-    return NodeAgent.daemonSet(settings, keepalived(settings).build());
+    return NodeAgent.daemonSet(
+        settings,
+        keepalived(
+            NodeAgent.base(settings, "keepalived", "/usr/local/bin/keepalived-entrypoint.sh")));
   }
 
-  private static ContainerBuilder keepalived(ChildSettings settings) {
-    return NodeAgent.base(settings, "keepalived", "/usr/local/bin/keepalived-entrypoint.sh")
+  /** Adds what every keepalived needs. */
+  public static Container keepalived(ContainerBuilder container) {
+    return container
         .addToVolumeMounts(NodeAgent.runMount())
         // keepalived calls setgroups before each check, which needs SETGID although the user stays
         // root. Real-time scheduling needs SYS_NICE.
@@ -22,6 +27,7 @@ public final class VipDaemonSet {
         // to the pods' requests. This matters for the checks, which have no real-time priority, and
         // for keepalived itself if the kernel refuses that priority. If an advertisement is late by
         // three intervals, the address moves without a reason.
-        .withResources(Operand.resources("200m", "16Mi", "128Mi"));
+        .withResources(Operand.resources("200m", "16Mi", "128Mi"))
+        .build();
   }
 }

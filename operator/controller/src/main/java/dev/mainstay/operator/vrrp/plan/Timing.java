@@ -11,6 +11,10 @@ import java.util.Collections;
  *     steps of 10
  */
 public record Timing(int advertisementMillis) {
+  public static final Timing FAST = new Timing(50);
+  public static final Timing BALANCED = new Timing(100);
+  public static final Timing RELAXED = new Timing(1000);
+
   /**
    * Time before a node that has returned may take an address from the node that holds it. Its
    * checks pass some 20 s before its pod network works (OpenShift, machine-config-operator 6400).

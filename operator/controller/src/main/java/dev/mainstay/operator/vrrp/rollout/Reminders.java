@@ -1,4 +1,4 @@
-package dev.mainstay.operator.endpoint.facts;
+package dev.mainstay.operator.vrrp.rollout;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class Reminders {
   private Map<String, Late> known = Map.of();
 
   /** {@code nanos}: monotonic nanoseconds. */
-  Reminders(LongSupplier nanos) {
+  public Reminders(LongSupplier nanos) {
     this.nanos = nanos;
   }
 

@@ -1,4 +1,4 @@
-package dev.mainstay.operator.endpoint.facts;
+package dev.mainstay.operator.vrrp.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

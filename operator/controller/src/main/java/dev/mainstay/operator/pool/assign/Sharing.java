@@ -1,0 +1,88 @@
+package dev.mainstay.operator.pool.assign;
+
+import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.pool.plan.ReservedPorts;
+import dev.mainstay.operator.protocol.pool.ServicePort;
+import dev.mainstay.operator.status.PoolReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether a Service may use an address beside the Services that have it. */
+final class Sharing {
+  private Sharing() {}
+
+  /** Empty if it may. {@code users}: the other Services with this address. */
+  static Optional<Problem> objection(Grant wanted, List<Request> users) {
+    return wanted
+        .offer()
+        .reserved()
+        .map(reserved -> onEndpoint(wanted, reserved))
+        .orElseGet(() -> users.stream().flatMap(user -> onRange(wanted, user).stream()).findFirst())
+        .or(() -> users.stream().flatMap(user -> portTaken(wanted, user).stream()).findFirst());
+  }
+
+  private static Optional<Problem> onEndpoint(Grant wanted, ReservedPorts reserved) {
+    String address =
+        "%s, the API's address in %s".formatted(wanted.address(), wanted.offer().pool().subject());
+    String otherwise = "or ask for a pool with a range by the annotation " + Wish.POOL + ".";
+    if (wanted.service().local()) {
+      return problem(
+          PoolReason.TRAFFIC_POLICY,
+          "spec.externalTrafficPolicy is Local, but %s, does not follow pods. Set Cluster, %s"
+              .formatted(address, otherwise));
+    }
+    return wanted.service().ports().stream()
+        .filter(port -> reserved.has(port.number()))
+        .findFirst()
+        .map(
+            port ->
+                new Problem(
+                    PoolReason.PORT_RESERVED,
+                    "spec.ports has %d, which is reserved on %s. Choose a port outside %s, %s"
+                        .formatted(port.number(), address, reserved, otherwise)));
+  }
+
+  private static Optional<Problem> onRange(Grant wanted, Request user) {
+    Request service = wanted.service();
+    String taken = "%s has the address %s".formatted(user.subject(), wanted.address());
+    if (!user.namespace().equals(service.namespace())) {
+      return problem(
+          PoolReason.ADDRESS_TAKEN,
+          taken + ", and only Services of one namespace can share it. Ask for another address.");
+    }
+    String key = service.wish().sharingKey();
+    boolean bothAsk =
+        Stream.of(service, user).allMatch(s -> s.wish().addresses().contains(wanted.address()));
+    if (!key.equals(user.wish().sharingKey()) || (key.isEmpty() && !bothAsk)) {
+      return problem(
+          PoolReason.ADDRESS_TAKEN,
+          "%s. Ask for another address, or give both Services the same annotation %s to share it."
+              .formatted(taken, Wish.SHARING_KEY));
+    }
+    // One node holds the address for all of them, so it needs a pod of each.
+    boolean samePods = !service.selector().isEmpty() && service.selector().equals(user.selector());
+    return service.local() == user.local() && (!service.local() || samePods)
+        ? Optional.empty()
+        : problem(
+            PoolReason.ADDRESS_TAKEN,
+            taken
+                + ". To share it, both need spec.externalTrafficPolicy Cluster, or Local with the"
+                + " same spec.selector.");
+  }
+
+  private static Optional<Problem> portTaken(Grant wanted, Request user) {
+    Optional<ServicePort> port =
+        wanted.service().ports().stream().filter(user.ports()::contains).findFirst();
+    return port.map(
+        taken ->
+            new Problem(
+                PoolReason.PORT_TAKEN,
+                "spec.ports has %s, which %s uses on %s. Choose another port, or another address."
+                    .formatted(taken, user.subject(), wanted.address())));
+  }
+
+  private static Optional<Problem> problem(PoolReason reason, String text) {
+    return Optional.of(new Problem(reason, text));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.mainstay.operator.pool.cluster;
+
+import dev.mainstay.operator.pool.cluster.Agents.Agent;
+import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps the newest report of each agent. One thread calls {@link #poll} every second. */
+public final class AgentPoller {
+  /** A busy node may miss an answer or two. */
+  private static final int MISSES_FORGIVEN = 2;
+
+  private final Agents agents;
+  private final Map<Agent, Sight> sights = new ConcurrentHashMap<>();
+
+  private record Sight(Optional<PoolReport> report, int misses) {}
+
+  public AgentPoller(Agents agents) {
+    this.agents = agents;
+  }
+
+  /**
+   * Adds the reports to the pools, and polls only their agents from now on. A new agent is asked
+   * first, so that a new leader does not mistake it for a silent one.
+   */
+  public List<PoolNodes> watch(List<PoolNodes> pools) {
+    List<Agent> wanted = pools.stream().flatMap(AgentPoller::agents).toList();
+    sights.keySet().retainAll(wanted);
+    List<Agent> added = wanted.stream().filter(agent -> !sights.containsKey(agent)).toList();
+    Map<Agent, PoolReport> first = agents.ask(added);
+    added.forEach(agent -> sights.put(agent, new Sight(Optional.ofNullable(first.get(agent)), 0)));
+    return pools.stream()
+        .map(
+            pool ->
+                pool.with(
+                    agents(pool)
+                        .flatMap(agent -> Stream.ofNullable(sights.get(agent)))
+                        .flatMap(sight -> sight.report().stream())
+                        .collect(Collectors.toMap(PoolReport::node, report -> report))))
+        .toList();
+  }
+
+  /** Returns whether a report has changed. */
+  public boolean poll() {
+    Map<Agent, Sight> before = Map.copyOf(sights);
+    Map<Agent, PoolReport> answers = agents.ask(before.keySet());
+    boolean changed = false;
+    for (var entry : before.entrySet()) {
+      Sight old = entry.getValue();
+      PoolReport answer = answers.get(entry.getKey());
+      Sight next =
+          answer != null || old.misses() >= MISSES_FORGIVEN
+              ? new Sight(Optional.ofNullable(answer), 0)
+              : new Sight(old.report(), old.misses() + 1);
+      sights.replace(entry.getKey(), next);
+      changed |= !next.report().equals(old.report());
+    }
+    return changed;
+  }
+
+  private static Stream<Agent> agents(PoolNodes pool) {
+    return pool.slot().stream()
+        .flatMap(
+            slot ->
+                pool.all().stream()
+                    .flatMap(
+                        node ->
+                            node
+                                .internalIp()
+                                .map(ip -> new Agent(node.name(), ip, slot.statusPort()))
+                                .stream()));
+  }
+}

@@ -1,0 +1,31 @@
+package dev.mainstay.operator.pool.cluster;
+
+import dev.mainstay.operator.kube.OnChange;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Informers that never keep the rest of the operator from working. */
+public final class Informers {
+  private static final Logger LOG = LoggerFactory.getLogger(Informers.class);
+  private static final long NO_RESYNC = 0;
+
+  private Informers() {}
+
+  /** Returns at once. The informer tries again for as long as its CRD or a right is missing. */
+  public static <T> SharedIndexInformer<T> started(Informable<T> kind, Runnable onChange) {
+    SharedIndexInformer<T> informer = kind.runnableInformer(NO_RESYNC);
+    informer.exceptionHandler(
+        (_, error) -> {
+          LOG.atWarn()
+              .addKeyValue("kind", informer.getApiTypeClass().getSimpleName())
+              .addKeyValue("error", error.getMessage())
+              .log("no address pool is served until this kind can be listed");
+          return true;
+        });
+    informer.addEventHandler(OnChange.calling(onChange));
+    var _ = informer.start().thenRun(onChange);
+    return informer;
+  }
+}

@@ -1,0 +1,128 @@
+package dev.mainstay.operator.pool.cluster;
+
+import dev.mainstay.operator.pool.assign.Request;
+import dev.mainstay.operator.pool.plan.Ledger;
+import dev.mainstay.operator.pool.report.ServiceUpdate;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The Services of type LoadBalancer. The API server leaves out all others, so they take no memory.
+ */
+public final class LoadBalancerServices implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerServices.class);
+  private static final long PAGE = 50;
+
+  private final KubernetesClient client;
+  private final boolean withoutClass;
+  private final SharedIndexInformer<Service> informer;
+  private final OwnWrites<Service> written = new OwnWrites<>();
+
+  /** Names by uid of the Services of the last round, which may have conditions. */
+  private Map<String, List<String>> known = Map.of();
+
+  /** {@code withoutClass}: whether Services without a class are served. */
+  public LoadBalancerServices(KubernetesClient client, boolean withoutClass, Runnable onChange) {
+    this.client = client;
+    this.withoutClass = withoutClass;
+    informer =
+        Informers.started(
+            client
+                .services()
+                .inAnyNamespace()
+                .withField("spec.type", "LoadBalancer")
+                .withLimit(PAGE),
+            onChange);
+  }
+
+  /**
+   * The Services of a round.
+   *
+   * @param served oldest first
+   * @param strangers by address, a Service of another load balancer that has it
+   */
+  public record Listing(List<Service> served, Map<IpAddress, String> strangers) {}
+
+  public boolean listed() {
+    return informer.hasSynced();
+  }
+
+  /** A Service with a lease is left out only if the API server confirms that, and not the cache. */
+  public Listing list(List<Ledger.Lease> leases) {
+    List<Service> served = new ArrayList<>();
+    Map<IpAddress, String> strangers = new HashMap<>();
+    Map<String, List<String>> missing = new HashMap<>(known);
+    leases.forEach(lease -> missing.put(lease.uid(), List.of(lease.namespace(), lease.name())));
+    for (Service service : written.over(informer.getStore().list())) {
+      if (Request.isServed(service, withoutClass)) {
+        served.add(service);
+        missing.remove(service.getMetadata().getUid());
+      } else {
+        Request.shown(service)
+            .forEach(address -> strangers.put(address, String.join("/", name(service))));
+      }
+    }
+    missing.forEach(
+        (uid, name) -> {
+          Service live =
+              client.services().inNamespace(name.getFirst()).withName(name.getLast()).get();
+          if (live == null || !uid.equals(live.getMetadata().getUid())) {
+            return;
+          }
+          if (Request.isServed(live, withoutClass)) {
+            served.add(live);
+          } else {
+            var _ = write(live, ServiceUpdate.released(live));
+          }
+        });
+    known = served.stream().collect(Collectors.toMap(s -> s.getMetadata().getUid(), s -> name(s)));
+    return new Listing(served, strangers);
+  }
+
+  /**
+   * Writes the status unless the Service has changed since it was read. Returns whether the Service
+   * has it now. One Service that is refused must not hold up the others, so this never throws.
+   */
+  public boolean write(Service service, ServiceUpdate update) {
+    if (!update.changes(service)) {
+      return true;
+    }
+    Map<String, Object> status = new HashMap<>(Map.of("conditions", update.conditions()));
+    // With the mode VIP, kube-proxy takes the packets for this address.
+    update
+        .ingress()
+        .map(all -> all.stream().map(a -> Map.of("ip", a.toString(), "ipMode", "VIP")).toList())
+        .ifPresent(ingress -> status.put("loadBalancer", Map.of("ingress", ingress)));
+    try {
+      written.add(service, MergePatch.status(client, service, status));
+      return true;
+    } catch (KubernetesClientException e) {
+      if (!MergePatch.isOutdated(e)) {
+        LOG.atWarn()
+            .addKeyValue("name", String.join("/", name(service)))
+            .addKeyValue("error", e.getMessage())
+            .log("status of the Service not written");
+      }
+      return false;
+    }
+  }
+
+  private static List<String> name(Service service) {
+    return List.of(service.getMetadata().getNamespace(), service.getMetadata().getName());
+  }
+
+  @Override
+  public void close() {
+    informer.close();
+  }
+}

@@ -1,0 +1,5 @@
+/** Serves AddressPools and the Services of type LoadBalancer. */
+@NullMarked
+package dev.mainstay.operator.pool;
+
+import org.jspecify.annotations.NullMarked;

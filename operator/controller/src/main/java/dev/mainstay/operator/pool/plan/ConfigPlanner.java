@@ -1,0 +1,96 @@
+package dev.mainstay.operator.pool.plan;
+
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.vrrp.plan.Timing;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the next configuration of each pool. Use one planner for all pools of a round. */
+public final class ConfigPlanner {
+  private static final int HIGHEST_ID = 255;
+
+  /** Router ids that a stored instance may not keep. An endpoint never has to give way. */
+  private final Set<Integer> taken;
+
+  /** Those that are stored for any pool. */
+  private final Set<Integer> stored = new HashSet<>();
+
+  public ConfigPlanner(List<Pool> pools, Cluster cluster) {
+    taken = new HashSet<>(cluster.routerIds());
+    pools.forEach(pool -> pool.instances().forEach(instance -> stored.add(instance.routerId())));
+  }
+
+  public PoolConfig next(Offer offer, PoolSlot slot, List<PoolConfig.Use> uses) {
+    PoolNodes nodes = offer.nodes();
+    int interval = timing(nodes).advertisementMillis();
+    if (offer.pool().borrows()) {
+      return new PoolConfig(slot, interval, List.of(), List.of(), List.of());
+    }
+    var membership = Membership.next(nodes);
+    Set<IpAddress> addresses = new TreeSet<>(offer.prepared());
+    uses.forEach(use -> addresses.add(use.address()));
+    List<Instance> instances = new ArrayList<>();
+    for (IpAddress address : addresses) {
+      Optional<Instance> old = offer.pool().config().flatMap(config -> config.instance(address));
+      List<Seat> seats =
+          membership.members().stream()
+              .flatMap(node -> seat(nodes, node, address, old).stream())
+              .toList();
+      routerId(old).ifPresent(id -> instances.add(new Instance(address, id, seats)));
+    }
+    Set<String> seated =
+        instances.stream()
+            .flatMap(i -> i.seats().stream())
+            .map(Seat::node)
+            .collect(Collectors.toSet());
+    List<String> speakers = membership.speakers().stream().filter(seated::contains).toList();
+    return new PoolConfig(slot, interval, speakers, instances, uses);
+  }
+
+  /** A node that is down, or whose link is, keeps its seat: the others need not reload for that. */
+  private static Optional<Seat> seat(
+      PoolNodes nodes, Node node, IpAddress address, Optional<Instance> old) {
+    return nodes
+        .placement(node, address)
+        .map(place -> new Seat(node.name(), place.iface(), place.source()))
+        .or(() -> old.flatMap(instance -> instance.seat(node.name())));
+  }
+
+  /** New ids count down, because those of the endpoints count up. */
+  private Optional<Integer> routerId(Optional<Instance> old) {
+    Optional<Integer> id =
+        old.map(Instance::routerId)
+            .filter(kept -> !taken.contains(kept))
+            .or(
+                () ->
+                    Stream.iterate(HIGHEST_ID, i -> i > 0, i -> i - 1)
+                        .filter(i -> !taken.contains(i) && !stored.contains(i))
+                        .findFirst());
+    id.ifPresent(taken::add);
+    return id;
+  }
+
+  private static Timing timing(PoolNodes nodes) {
+    Timing wanted =
+        switch (nodes.pool().spec().failover().profile()) {
+          case Fast -> Timing.FAST;
+          case Balanced -> Timing.BALANCED;
+          case Relaxed -> Timing.RELAXED;
+        };
+    Set<String> current = nodes.current();
+    return wanted.next(
+        nodes.pool().config().map(config -> new Timing(config.intervalMillis())).stream().toList(),
+        nodes.all().stream().filter(Node::ready).map(Node::name).allMatch(current::contains));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.mainstay.operator.pool.plan;
+
+import dev.mainstay.api.v1alpha1.AddressPoolSpec;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Who has which address of a pool. It is stored before a Service is told, and only if nobody else
+ * has changed it, so two leaders cannot give an address twice.
+ *
+ * @param spec of the pool, so that its addresses stay if somebody removes its finalizer
+ * @param freed addresses that a Service has had, the one that was freed first at the front
+ */
+public record Ledger(AddressPoolSpec spec, List<Lease> leases, List<IpAddress> freed) {
+  /** Its key in the pool's ConfigMap. */
+  public static final String KEY = "leases.json";
+
+  public Ledger {
+    Objects.requireNonNull(spec);
+    leases = List.copyOf(leases);
+    freed = List.copyOf(freed);
+  }
+
+  /** {@code terms}: hash of all that decided whether the Service may share the address. */
+  public record Lease(IpAddress address, String namespace, String name, String uid, String terms) {
+    public String service() {
+      return namespace + "/" + name;
+    }
+  }
+
+  public List<IpAddress> used() {
+    return leases.stream().map(Lease::address).distinct().toList();
+  }
+
+  /** The ledger with these leases. {@code listed}: the pool's addresses; others are forgotten. */
+  public Ledger next(AddressPoolSpec now, List<Lease> granted, Collection<IpAddress> listed) {
+    Set<IpAddress> free = new LinkedHashSet<>(freed);
+    free.addAll(used());
+    granted.forEach(lease -> free.remove(lease.address()));
+    free.retainAll(listed);
+    return new Ledger(now, granted, List.copyOf(free));
+  }
+}

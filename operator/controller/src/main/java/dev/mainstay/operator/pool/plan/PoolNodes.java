@@ -1,0 +1,161 @@
+package dev.mainstay.operator.pool.plan;
+
+import dev.mainstay.api.v1alpha1.AddressPoolStatus;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.Placement;
+import dev.mainstay.operator.vrrp.plan.VirtualAddress;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Where the agents of a pool run, and what they say.
+ *
+ * @param slot empty if all are in use
+ * @param matching number of nodes that the selector matches
+ * @param selected those of them that serve, by name
+ * @param leaving other nodes that still have a seat
+ * @param reports by node; without those that do not answer
+ */
+public record PoolNodes(
+    Pool pool,
+    Optional<PoolSlot> slot,
+    int matching,
+    List<Node> selected,
+    List<Node> leaving,
+    Map<String, PoolReport> reports) {
+  /**
+   * Each node adds packets, and with close priorities two backups would take over at the same time.
+   */
+  public static final int MOST = 8;
+
+  /** For all pools, in the same order and without reports. */
+  public static List<PoolNodes> of(List<Pool> pools, Cluster cluster) {
+    Map<String, PoolSlot> slots = new HashMap<>();
+    List<Function<Pool, Stream<PoolSlot>>> choices =
+        List.of(
+            pool -> pool.config().map(PoolConfig::slot).stream(),
+            pool -> allSlots().filter(slot -> shows(pool, slot)),
+            pool -> allSlots().filter(slot -> slot.statusPort() != cluster.pagePort()));
+    for (var choice : choices) {
+      for (Pool pool : pools) {
+        choice
+            .apply(pool)
+            .filter(slot -> !slots.containsValue(slot))
+            .findFirst()
+            .ifPresent(slot -> slots.putIfAbsent(pool.name(), slot));
+      }
+    }
+    return pools.stream()
+        .map(pool -> of(pool, Optional.ofNullable(slots.get(pool.name())), cluster))
+        .toList();
+  }
+
+  private static PoolNodes of(Pool pool, Optional<PoolSlot> slot, Cluster cluster) {
+    Set<String> members = pool.members();
+    List<Node> matching = cluster.nodes().stream().filter(selector(pool, cluster)).toList();
+    List<Node> selected =
+        matching.stream()
+            .sorted(
+                Comparator.<Node, Boolean>comparing(node -> !members.contains(node.name()))
+                    .thenComparing(Node::name))
+            .limit(MOST)
+            .sorted(Comparator.comparing(Node::name))
+            .toList();
+    List<Node> leaving =
+        cluster.nodes().stream()
+            .filter(node -> members.contains(node.name()) && !selected.contains(node))
+            .sorted(Comparator.comparing(Node::name))
+            .toList();
+    return new PoolNodes(pool, slot, matching.size(), selected, leaving, Map.of());
+  }
+
+  private static Predicate<Node> selector(Pool pool, Cluster cluster) {
+    if (pool.borrows()) {
+      var labels = cluster.endpoint(pool).map(endpoint -> endpoint.getSpec().nodeLabels());
+      return node -> labels.filter(node::matches).isPresent();
+    }
+    return node -> node.labels().entrySet().containsAll(pool.spec().nodeLabels().entrySet());
+  }
+
+  private static Stream<PoolSlot> allSlots() {
+    return IntStream.range(0, PoolSlot.COUNT).mapToObj(PoolSlot::new);
+  }
+
+  /** The status still has the port when somebody has deleted the ConfigMap. */
+  private static boolean shows(Pool pool, PoolSlot slot) {
+    return pool.status().map(AddressPoolStatus::statusPort).equals(Optional.of(slot.statusPort()));
+  }
+
+  public PoolNodes with(Map<String, PoolReport> heard) {
+    return new PoolNodes(pool, slot, matching, selected, leaving, new TreeMap<>(heard));
+  }
+
+  /** The nodes that run a pod. */
+  public List<Node> all() {
+    return Stream.concat(selected.stream(), leaving.stream()).toList();
+  }
+
+  public Optional<PoolReport> report(Node node) {
+    return Optional.ofNullable(reports.get(node.name()));
+  }
+
+  /** Names of the nodes that report that they run the stored configuration. */
+  public Set<String> current() {
+    String hash = pool.config().map(config -> ConfigHash.of(config.text())).orElse("none");
+    return reports.keySet().stream()
+        .filter(node -> Objects.requireNonNull(reports.get(node)).configHash().equals(hash))
+        .collect(Collectors.toSet());
+  }
+
+  /** Where the node would have the address; empty if it has no such place, or does not report. */
+  Optional<Placement> placement(Node node, IpAddress address) {
+    Optional<NodeFacts.AgentFacts> agent =
+        report(node)
+            .map(
+                report ->
+                    report.interfaces().stream()
+                        .map(n -> new NodeFacts.Nic(n.name(), n.addresses()))
+                        .toList())
+            .map(nics -> new NodeFacts.AgentFacts(nics, List.of()));
+    return Placement.of(
+        new NodeFacts(node.name(), node.internalIp().orElse(null), node.cordoned(), agent),
+        new VirtualAddress(0, address, pool.spec().iface(), null),
+        List.of(address));
+  }
+
+  /** The nodes' own addresses with the lengths of their subnets. */
+  Stream<IpPrefix> subnets() {
+    return reports.values().stream()
+        .flatMap(report -> report.interfaces().stream())
+        .flatMap(nic -> nic.addresses().stream())
+        .filter(prefix -> !prefix.isHost());
+  }
+
+  /** By address, the hardware address of a machine that has it and is no node of the pool. */
+  public Map<IpAddress, String> foreign() {
+    Map<IpAddress, String> foreign = new HashMap<>();
+    reports.values().stream()
+        .flatMap(report -> report.addresses().stream())
+        .filter(entry -> entry.state() == PoolReport.State.FOREIGN)
+        .forEach(entry -> foreign.putIfAbsent(entry.address(), entry.detail()));
+    return foreign;
+  }
+}

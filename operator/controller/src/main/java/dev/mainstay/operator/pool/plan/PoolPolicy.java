@@ -1,0 +1,241 @@
+package dev.mainstay.operator.pool.plan;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.status.PoolReason;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Checks each pool, and says what it offers. A stalled pool keeps what it has and gives nothing.
+ */
+public final class PoolPolicy {
+  /** Name of the chart's ValidatingAdmissionPolicy, and of its binding. */
+  public static final String ADMISSION_POLICY = "mainstay-reserved-ports";
+
+  /** Each address needs one of VRRP's 255 router ids, and the rest is left to the endpoints. */
+  static final int MOST_ADDRESSES = 192;
+
+  private final List<Pool> pools;
+  private final Cluster cluster;
+  private final List<Offer> offers = new ArrayList<>();
+
+  private PoolPolicy(List<Pool> pools, Cluster cluster) {
+    this.pools = pools;
+    this.cluster = cluster;
+  }
+
+  /** {@code all}: oldest pool first, which wins if two want the same. */
+  public static List<Offer> offers(List<PoolNodes> all, Cluster cluster) {
+    var policy = new PoolPolicy(all.stream().map(PoolNodes::pool).toList(), cluster);
+    for (PoolNodes nodes : all) {
+      policy.offers.add(nodes.pool().borrows() ? policy.borrowed(nodes) : policy.ranges(nodes));
+    }
+    return List.copyOf(policy.offers);
+  }
+
+  private Offer ranges(PoolNodes nodes) {
+    Pool pool = nodes.pool();
+    Ranges ranges = Ranges.of(pool.spec().addresses());
+    // A prefix may end with the broadcast address of the nodes' subnet.
+    List<IpAddress> listed =
+        ranges.addresses().stream()
+            .filter(address -> nodes.subnets().noneMatch(subnet -> subnet.reserves(address)))
+            .toList();
+    Map<IpAddress, String> overlaps = Overlaps.of(nodes, listed, offers, pools, cluster);
+    Optional<Problem> problem =
+        ranges
+            .mistake()
+            .map(mistake -> problem(pool, PoolReason.INVALID_RANGE, mistake))
+            .or(() -> overlap(pool, overlaps))
+            .or(() -> noSlot(nodes))
+            .or(() -> noRouterIds(pool, listed))
+            .or(() -> noNodes(nodes))
+            .or(() -> ipvs(nodes))
+            .or(() -> outsideSubnets(nodes, listed));
+    List<IpAddress> prepared =
+        problem.isEmpty() && !pool.deleted()
+            ? listed
+            : pool.instances().stream()
+                .map(PoolConfig.Instance::address)
+                .filter(address -> ranges.mistake().isPresent() || listed.contains(address))
+                .filter(address -> !overlaps.containsKey(address))
+                .toList();
+    // The nodes look for foreign owners while they join.
+    boolean open = problem.isEmpty() && !pool.deleted() && !pool.speakers().isEmpty();
+    return new Offer(
+        nodes,
+        listed,
+        prepared,
+        open ? listed : List.of(),
+        problem,
+        Optional.empty(),
+        address -> !cluster.virtualIps().containsKey(address));
+  }
+
+  private Offer borrowed(PoolNodes nodes) {
+    Pool pool = nodes.pool();
+    Optional<ControlPlaneEndpoint> found = cluster.endpoint(pool);
+    if (found.isEmpty()) {
+      var missing =
+          problem(
+              pool,
+              PoolReason.ENDPOINT_NOT_FOUND,
+              "spec.controlPlaneEndpoint names %s, and there is no such ControlPlaneEndpoint."
+                      .formatted(pool.spec().controlPlaneEndpoint())
+                  + " Name one of: kubectl get controlplaneendpoints");
+      return new Offer(
+          nodes,
+          List.of(),
+          List.of(),
+          List.of(),
+          Optional.of(missing),
+          Optional.empty(),
+          _ -> false);
+    }
+    ControlPlaneEndpoint endpoint = found.get();
+    List<IpAddress> listed = Cluster.addresses(endpoint);
+    Optional<Problem> danger = unguarded(pool).or(() -> ipvs(nodes));
+    Optional<Problem> problem =
+        danger
+            .or(() -> overlap(pool, Overlaps.of(nodes, listed, offers, pools, cluster)))
+            .or(() -> noSlot(nodes));
+    // Only its agent can tell that a node has no IPVS.
+    boolean checked =
+        !nodes.reports().isEmpty()
+            && nodes.selected().stream()
+                .filter(Node::ready)
+                .allMatch(n -> nodes.report(n).isPresent());
+    List<IpAddress> held =
+        IpAddress.parseAll(
+            Cluster.served(endpoint).stream()
+                .filter(vip -> vip.holder() != null)
+                .map(VirtualIPStatus::address)
+                .toList());
+    return new Offer(
+        nodes,
+        listed,
+        List.of(),
+        problem.isEmpty() && !pool.deleted() && checked ? held : List.of(),
+        problem,
+        Optional.of(ReservedPorts.of(endpoint, cluster)),
+        address -> danger.isEmpty() && listed.contains(address));
+  }
+
+  private Optional<Problem> unguarded(Pool pool) {
+    return when(
+        !cluster.guarded(),
+        pool,
+        PoolReason.POLICY_MISSING,
+        "ValidatingAdmissionPolicy %s or its binding is missing or does not deny, so an edit of a"
+                .formatted(ADMISSION_POLICY)
+            + " Service could take the API's port. Apply the chart again.");
+  }
+
+  private Optional<Problem> ipvs(PoolNodes nodes) {
+    List<String> found =
+        nodes.reports().values().stream().filter(PoolReport::ipvs).map(PoolReport::node).toList();
+    return when(
+        !found.isEmpty() || (nodes.pool().borrows() && cluster.ipvs()),
+        nodes.pool(),
+        PoolReason.IPVS_MODE,
+        "kube-proxy runs in IPVS mode (%s), which puts each address of a Service on every node. Set"
+                .formatted(
+                    found.isEmpty()
+                        ? "ConfigMap kube-system/kube-proxy"
+                        : "interface kube-ipvs0 on " + Problem.some(found))
+            + " its mode to iptables or nftables, restart it, and run on each node: ip link delete"
+            + " kube-ipvs0");
+  }
+
+  private static Optional<Problem> overlap(Pool pool, Map<IpAddress, String> overlaps) {
+    String field = pool.borrows() ? "spec.controlPlaneEndpoint" : "spec.addresses";
+    String remedy =
+        pool.borrows()
+            ? "Delete one of the two pools."
+            : "Take %s out.".formatted(Problem.some(overlaps.keySet()));
+    return overlaps.entrySet().stream()
+        .findFirst()
+        .map(
+            first ->
+                "%s has %s, which %s. %s"
+                    .formatted(field, first.getKey(), first.getValue(), remedy))
+        .map(text -> problem(pool, PoolReason.ADDRESS_OVERLAP, text));
+  }
+
+  private static Optional<Problem> noSlot(PoolNodes nodes) {
+    return when(
+        nodes.slot().isEmpty(),
+        nodes.pool(),
+        PoolReason.NO_SLOT,
+        "each pool needs a port of its own, and all %d are in use. Add the addresses to another"
+                .formatted(PoolSlot.COUNT)
+            + " pool, or delete one.");
+  }
+
+  private Optional<Problem> noRouterIds(Pool pool, List<IpAddress> listed) {
+    Set<IpAddress> others = new HashSet<>();
+    offers.forEach(offer -> others.addAll(offer.prepared()));
+    pools.stream()
+        .filter(p -> !p.name().equals(pool.name()))
+        .forEach(p -> others.addAll(p.owned()));
+    return when(
+        others.size() + listed.size() > MOST_ADDRESSES && !pool.owned().containsAll(listed),
+        pool,
+        PoolReason.NO_SLOT,
+        "spec.addresses has %d addresses, and the other pools have %d. VRRP has router ids for %d."
+                .formatted(listed.size(), others.size(), MOST_ADDRESSES)
+            + " Make a pool smaller.");
+  }
+
+  private static Optional<Problem> noNodes(PoolNodes nodes) {
+    return when(
+        nodes.selected().isEmpty(),
+        nodes.pool(),
+        PoolReason.NO_NODES,
+        "spec.nodeSelector %s matches no node. Correct it, or label the nodes."
+            .formatted(new TreeMap<>(nodes.pool().spec().nodeLabels())));
+  }
+
+  private static Optional<Problem> outsideSubnets(PoolNodes nodes, List<IpAddress> listed) {
+    Pool pool = nodes.pool();
+    List<Node> up = nodes.selected().stream().filter(Node::ready).toList();
+    if (up.isEmpty() || !up.stream().allMatch(node -> nodes.report(node).isPresent())) {
+      return Optional.empty();
+    }
+    List<IpAddress> outside =
+        listed.stream()
+            .filter(address -> up.stream().allMatch(n -> nodes.placement(n, address).isEmpty()))
+            .toList();
+    String iface = pool.spec().iface();
+    return when(
+        !outside.isEmpty(),
+        pool,
+        PoolReason.ADDRESS_OUTSIDE_SUBNET,
+        iface == null
+            ? "spec.addresses has %s, and no node has an interface in that subnet. Choose addresses"
+                    .formatted(Problem.some(outside))
+                + " of the nodes' subnet, or name the interface in spec.interface."
+            : "spec.interface is %s, and no node has such an interface with an address. Correct it,"
+                    .formatted(iface)
+                + " or leave it out.");
+  }
+
+  private static Optional<Problem> when(boolean wrong, Pool pool, PoolReason reason, String text) {
+    return wrong ? Optional.of(problem(pool, reason, text)) : Optional.empty();
+  }
+
+  private static Problem problem(Pool pool, PoolReason reason, String text) {
+    return new Problem(reason, pool.subject() + ": " + text);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.mainstay.operator.pool.report;
+
+import dev.mainstay.api.v1alpha1.AddressPoolStatus.SpeakerStatus;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.PoolReason;
+import dev.mainstay.operator.status.Truth;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The conditions of a pool. A Service without pods is no fault of the pool, and leaves it Ready.
+ */
+record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
+  void putInto(ConditionSet conditions) {
+    Optional<Problem> stalled =
+        state
+            .offer()
+            .problem()
+            .filter(_ -> !state.pool().deleted())
+            .or(this::inUse)
+            .or(this::tooManyNodes);
+    Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
+    Line available = available();
+    Optional<Problem> split =
+        state.holdings().stream()
+            .map(Holding::line)
+            .filter(line -> line.reason() == PoolReason.SEVERAL_HOLDERS)
+            .findFirst()
+            .map(line -> problem(PoolReason.SEVERAL_HOLDERS, line.message()));
+    String counts =
+        "%d addresses are in use, and %d are free.".formatted(state.users().size(), state.free());
+    conditions
+        .put(ConditionType.STALLED, line(stalled, Truth.TRUE, Truth.FALSE, ""))
+        .put(ConditionType.RECONCILING, line(waiting, Truth.TRUE, Truth.FALSE, ""))
+        .put(
+            ConditionType.READY,
+            line(stalled.or(() -> waiting).or(() -> split), Truth.FALSE, Truth.TRUE, counts))
+        .put(ConditionType.AVAILABLE, available)
+        .put(
+            ConditionType.FAULT_TOLERANT,
+            available.truth() == Truth.TRUE ? faultTolerant() : available);
+  }
+
+  private static Line line(Optional<Problem> problem, Truth with, Truth without, String fine) {
+    return problem
+        .map(found -> new Line(with, found.reason(), found.message()))
+        .orElse(new Line(without, PoolReason.AS_EXPECTED, fine));
+  }
+
+  private Optional<Problem> inUse() {
+    boolean deleted = state.pool().deleted();
+    List<String> kept =
+        state.users().keySet().stream()
+            .filter(address -> deleted || !state.offer().listed().contains(address))
+            .map(address -> "%s (%s)".formatted(address, Problem.some(state.services(address))))
+            .toList();
+    return Optional.of(kept)
+        .filter(all -> !all.isEmpty())
+        .map(
+            all ->
+                problem(
+                    PoolReason.ADDRESSES_IN_USE,
+                    "%s, but Services still have %s. These addresses go on working. Delete the Services,"
+                            .formatted(
+                                deleted ? "it is being deleted" : "spec.addresses was made smaller",
+                                Problem.some(all))
+                        + " or let them ask for another pool or address."));
+  }
+
+  private Optional<Problem> tooManyNodes() {
+    int matching = state.offer().nodes().matching();
+    return state.pool().borrows() || matching <= PoolNodes.MOST
+        ? Optional.empty()
+        : Optional.of(
+            problem(
+                PoolReason.TOO_MANY_NODES,
+                "%d nodes are selected, and only %d can serve; status.nodes names them. Label the nodes"
+                        .formatted(matching, PoolNodes.MOST)
+                    + " that should hold addresses, and set spec.nodeSelector."));
+  }
+
+  /** A node that is down holds nothing up, unless another one has to join. */
+  private Optional<Problem> waiting() {
+    PoolNodes nodes = state.offer().nodes();
+    List<String> up = nodes.all().stream().filter(Node::ready).map(Node::name).toList();
+    List<SpeakerStatus> unready = speakers.stream().filter(speaker -> !speaker.ready()).toList();
+    if (unready.size() == speakers.size()
+        || unready.stream().anyMatch(s -> up.contains(s.name()))) {
+      boolean heard =
+          up.stream()
+              .allMatch(
+                  node ->
+                      Optional.ofNullable(nodes.reports().get(node))
+                          .filter(r -> r.problem().isEmpty())
+                          .isPresent());
+      return Optional.of(
+          problem(
+              heard ? PoolReason.ROLLING : PoolReason.WAITING_FOR_AGENTS,
+              unready.stream()
+                  .limit(3)
+                  .map(s -> "node %s: %s".formatted(s.name(), s.problem()))
+                  .collect(Collectors.joining(" "))));
+    }
+    if (state.pool().borrows() && state.offer().usable().isEmpty()) {
+      return Optional.of(
+          problem(
+              PoolReason.NO_HOLDER,
+              "the endpoint's address has no holder. See: kubectl describe controlplaneendpoint "
+                  + state.pool().spec().controlPlaneEndpoint()));
+    }
+    return state.replacing()
+        ? Optional.of(problem(PoolReason.ROLLING, "its pods are replaced, one at a time."))
+        : Optional.empty();
+  }
+
+  private Line available() {
+    return worst(holding -> holding.line().truth() == Truth.FALSE)
+        .or(() -> worst(holding -> holding.line().truth() == Truth.UNKNOWN))
+        .orElse(
+            new Line(Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has one holder."));
+  }
+
+  private Line faultTolerant() {
+    if (speakers.stream().filter(SpeakerStatus::ready).count() < 2) {
+      return new Line(
+          Truth.FALSE,
+          PoolReason.NO_BACKUP,
+          "Fewer than two nodes can hold addresses. Add a node, or repair one.");
+    }
+    if (state.pool().borrows()) {
+      return new Line(
+          Truth.UNKNOWN,
+          PoolReason.NOT_OBSERVED,
+          "ControlPlaneEndpoint %s moves the address, and has this condition."
+              .formatted(state.pool().spec().controlPlaneEndpoint()));
+    }
+    return worst(holding -> !holding.isWhole())
+        .map(line -> new Line(Truth.FALSE, line.reason(), line.message()))
+        .orElse(new Line(Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has a backup."));
+  }
+
+  /** The line of the first such address, with the names of its Services. */
+  private Optional<Line> worst(Predicate<Holding> such) {
+    return state.holdings().stream()
+        .filter(holding -> !holding.settling())
+        .filter(such)
+        .findFirst()
+        .map(
+            holding ->
+                new Line(
+                    holding.line().truth(),
+                    holding.line().reason(),
+                    "Service %s: %s"
+                        .formatted(
+                            Problem.some(state.services(holding.address())),
+                            holding.line().message())));
+  }
+
+  private Problem problem(PoolReason reason, String text) {
+    return new Problem(reason, state.pool().subject() + ": " + text);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.mainstay.operator.pool.report;
+
+import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
+import dev.mainstay.operator.pool.assign.Request;
+import dev.mainstay.operator.pool.plan.Offer;
+import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A pool at the end of a round.
+ *
+ * @param users by address in use, its Services
+ * @param next the configuration that was written; empty without a slot
+ * @param replacing whether pods run an old template
+ */
+public record PoolState(
+    Offer offer,
+    SortedMap<IpAddress, List<Request>> users,
+    List<Holding> holdings,
+    Optional<PoolConfig> next,
+    boolean replacing) {
+  public Pool pool() {
+    return offer.pool();
+  }
+
+  /** The address of an endpoint has ports for any number of Services. */
+  public int free() {
+    Set<IpAddress> foreign = offer.nodes().foreign().keySet();
+    return (int)
+        offer.listed().stream()
+            .filter(address -> pool().borrows() || !users.containsKey(address))
+            .filter(address -> !foreign.contains(address))
+            .count();
+  }
+
+  /** By address that has another holder than in the last status, the text of the Event. */
+  public Map<IpAddress, String> moves() {
+    Map<IpAddress, String> moves = new TreeMap<>();
+    for (Holding now : holdings) {
+      for (AddressStatus before : pool().shown()) {
+        String from = before.holder();
+        if (from != null && before.address().equals(now.address().toString())) {
+          now.holder()
+              .filter(to -> !to.equals(from))
+              .ifPresent(
+                  to ->
+                      moves.put(
+                          now.address(),
+                          "%s has moved from node %s to node %s."
+                              .formatted(now.address(), from, to)));
+        }
+      }
+    }
+    return moves;
+  }
+
+  /** Whether nothing will change only because time passes. */
+  public boolean atRest() {
+    PoolNodes nodes = offer.nodes();
+    return !replacing
+        && (next.isEmpty() || next.equals(pool().config()))
+        && holdings.stream().noneMatch(Holding::settling)
+        && nodes.current().containsAll(nodes.reports().keySet());
+  }
+
+  List<String> services(IpAddress address) {
+    return users.getOrDefault(address, List.of()).stream()
+        .map(s -> s.namespace() + "/" + s.name())
+        .toList();
+  }
+}

@@ -1,0 +1,158 @@
+package dev.mainstay.operator.pool.report;
+
+import dev.mainstay.api.v1alpha1.AddressPoolStatus;
+import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
+import dev.mainstay.api.v1alpha1.AddressPoolStatus.SpeakerStatus;
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.PoolReason;
+import dev.mainstay.operator.status.Truth;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Makes the status of a pool, without the time of its observation. */
+public final class PoolStatusFactory {
+  private static final int MOST_SERVICES = 32;
+  private static final int LONGEST_PROBLEM = 512;
+
+  private PoolStatusFactory() {}
+
+  /** {@code namespace}: of the pool's pods. */
+  public static AddressPoolStatus of(
+      PoolState state, long generation, String namespace, Clock clock) {
+    PoolNodes nodes = state.offer().nodes();
+    List<SpeakerStatus> speakers =
+        nodes.all().stream().map(node -> speaker(state, node, namespace)).toList();
+    ConditionSet conditions = conditions(state.pool(), generation, clock);
+    new PoolConditions(state, speakers).putInto(conditions);
+    return new AddressPoolStatus(
+        generation,
+        state.users().size(),
+        state.free(),
+        speakers.stream().filter(SpeakerStatus::ready).count() + "/" + speakers.size(),
+        nodes.slot().map(PoolSlot::statusPort).orElse(null),
+        state.holdings().stream()
+            .map(
+                holding ->
+                    new AddressStatus(
+                        holding.address().toString(),
+                        state.services(holding.address()).stream().limit(MOST_SERVICES).toList(),
+                        holding.holder().orElse(null),
+                        holding.backups()))
+            .toList(),
+        speakers,
+        conditions.toList(),
+        null);
+  }
+
+  /** The last status, which says that a write was refused. */
+  public static AddressPoolStatus failed(Pool pool, String error, long generation, Clock clock) {
+    String text =
+        "%s: %s. This is tried again.".formatted(pool.subject(), Excerpt.cut(error, 1000, "..."));
+    ConditionSet conditions =
+        conditions(pool, generation, clock)
+            .put(ConditionType.READY, Truth.FALSE, PoolReason.RECONCILE_FAILED, text)
+            .put(ConditionType.RECONCILING, Truth.TRUE, PoolReason.RECONCILE_FAILED, text)
+            .put(ConditionType.STALLED, Truth.FALSE, PoolReason.AS_EXPECTED, "")
+            .put(ConditionType.AVAILABLE, Truth.UNKNOWN, PoolReason.RECONCILE_FAILED, text)
+            .put(ConditionType.FAULT_TOLERANT, Truth.UNKNOWN, PoolReason.RECONCILE_FAILED, text);
+    Optional<AddressPoolStatus> old = pool.status();
+    return new AddressPoolStatus(
+        generation,
+        old.map(AddressPoolStatus::used).orElse(null),
+        old.map(AddressPoolStatus::free).orElse(null),
+        old.map(AddressPoolStatus::readyNodes).orElse(null),
+        old.map(AddressPoolStatus::statusPort).orElse(null),
+        pool.shown(),
+        old.map(AddressPoolStatus::nodes).orElse(null),
+        conditions.toList(),
+        null);
+  }
+
+  /** The text of an Event, if the pool is stalled for another reason than in its last status. */
+  public static Optional<Problem> newlyStalled(Pool pool, AddressPoolStatus status) {
+    Optional<String> before =
+        pool.status().flatMap(PoolStatusFactory::stalled).map(Condition::reason);
+    return stalled(status)
+        .filter(now -> !before.equals(Optional.of(now.reason())))
+        .flatMap(
+            now ->
+                Stream.of(PoolReason.values())
+                    .filter(reason -> reason.text().equals(now.reason()))
+                    .findFirst()
+                    .map(reason -> new Problem(reason, now.message())));
+  }
+
+  private static Optional<Condition> stalled(AddressPoolStatus status) {
+    return Stream.ofNullable(status.conditions())
+        .flatMap(List::stream)
+        .filter(
+            c ->
+                c.type().equals(ConditionType.STALLED.text())
+                    && c.status().equals(Truth.TRUE.text()))
+        .findFirst();
+  }
+
+  private static ConditionSet conditions(Pool pool, long generation, Clock clock) {
+    return new ConditionSet(
+        pool.status().map(AddressPoolStatus::conditions).orElse(List.of()), generation, clock);
+  }
+
+  private static SpeakerStatus speaker(PoolState state, Node node, String namespace) {
+    Optional<String> problem = problem(state, node, namespace);
+    return new SpeakerStatus(
+        node.name(),
+        node.internalIp().map(IpAddress::toString).orElse(null),
+        problem.isEmpty(),
+        problem.map(text -> Excerpt.cut(text, LONGEST_PROBLEM, "...")).orElse(null));
+  }
+
+  private static Optional<String> problem(PoolState state, Node node, String namespace) {
+    PoolNodes nodes = state.offer().nodes();
+    Optional<PoolReport> report = nodes.report(node);
+    if (report.isEmpty()) {
+      return Optional.of(
+          node.ready()
+              ? "its agent does not report. If this lasts, open port %s to the node, or look at its pod:"
+                      .formatted(
+                          nodes.slot().map(slot -> "" + slot.statusPort()).orElse("of the pool"))
+                  + " kubectl -n %s describe daemonset,pod -l %s=%s"
+                      .formatted(namespace, Labels.POOL, state.pool().name())
+              : "it is not Ready. Repair it, or delete its Node if it is gone for good.");
+    }
+    if (!report.get().problem().isEmpty()) {
+      return Optional.of(report.get().problem());
+    }
+    if (state.pool().borrows() || state.pool().speakers().contains(node.name())) {
+      return Optional.empty();
+    }
+    if (!nodes.selected().contains(node)) {
+      return Optional.of("it is leaving the pool.");
+    }
+    return Optional.of(
+        state
+                .next()
+                .filter(config -> !config.instances().isEmpty())
+                .filter(config -> !hasSeat(config, node))
+                .isPresent()
+            ? "it has no interface for the pool's addresses. Connect it, or leave it out of spec.nodeSelector."
+            : "it joins when all other nodes know it.");
+  }
+
+  private static boolean hasSeat(PoolConfig config, Node node) {
+    return config.instances().stream().anyMatch(instance -> instance.seat(node.name()).isPresent());
+  }
+}
