@@ -3,9 +3,10 @@
 # exec: keepalived itself must get SIGTERM, because it answers with a last advertisement of priority 0.
 set -eu
 
-# shellcheck source=operator/images/dataplane/keepalived-common.sh
+# shellcheck source=/dev/null
 source "$(dirname "${BASH_SOURCE[0]}")/keepalived-common.sh"
 
+# shellcheck disable=SC2034 # for leftovers
 LABEL=":mp$MAINSTAY_POOL_SLOT"
 
 clean() {
@@ -29,4 +30,5 @@ if ! configured; then
   done
 fi
 clean
+export LD_PRELOAD=/usr/local/lib/mainstay-send-buffer.so # or a dead peer would silence keepalived
 exec_keepalived
