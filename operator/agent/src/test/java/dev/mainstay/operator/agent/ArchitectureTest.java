@@ -31,7 +31,7 @@ class ArchitectureTest {
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
-          Ipv4Only\
+          Ipv4Only Duty Fitness Ownership Standing FilterTable Interfaces\
           """
               .split("\\s"));
 
@@ -62,8 +62,9 @@ class ArchitectureTest {
         .that(pure)
         .should()
         .onlyDependOnClassesThat(
-            pure.or(resideInAnyPackage("..protocol.(config|net|report)", "java.util.."))
+            pure.or(resideInAnyPackage("..protocol.(config|net|pool|report)", "java.util.."))
                 .or(resideInAnyPackage("org.jspecify.."))
+                .or(simpleName("int[]")) // the compiler's table for a switch over an enum
                 .or(nameMatching("java\\.lang\\.(?!Process|Runtime$|System|Thread)\\w+")))
         .because("a test gives them a snapshot and reads the actions that they return")
         .check(AGENT);

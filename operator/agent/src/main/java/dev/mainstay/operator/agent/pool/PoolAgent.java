@@ -26,9 +26,6 @@ import java.util.stream.Stream;
 
 /** The rounds of a pool's agent. */
 final class PoolAgent {
-  /** The interface on which kube-proxy in IPVS mode puts every Service's address. */
-  static final String IPVS = "kube-ipvs0";
-
   private final PoolHost host;
   private final File ipvsInterface;
   private final ProxyWatch proxy;
@@ -54,7 +51,7 @@ final class PoolAgent {
   PoolAgent(PoolHost host, Path root, Arp arp, ProxyWatch proxy, Consumer<List<Link>> sources)
       throws IOException {
     this.host = host;
-    this.ipvsInterface = root.resolve("sys/class/net").resolve(IPVS).toFile();
+    this.ipvsInterface = root.resolve("sys/class/net").resolve(Interfaces.IPVS).toFile();
     this.proxy = proxy;
     this.sources = sources;
     this.tracks = new TrackFiles(host);

@@ -15,21 +15,21 @@ import java.util.Set;
  * keepalived takes a missing or empty file for 0, so none is ever deleted or emptied.
  */
 final class TrackFiles {
+  private static final String PREFIX = "passive-";
   private static final String RELEASED = "0\n";
   private static final String PASSIVE = "1\n";
 
   private final PoolHost host;
-  private final Path folder;
   private final Set<IpAddress> released = new HashSet<>();
 
   /** Goes on from the files of an earlier agent. */
   TrackFiles(PoolHost host) throws IOException {
     this.host = host;
-    this.folder = Files.createDirectories(host.files().folder().resolve("passive"));
-    try (var files = Files.newDirectoryStream(folder)) {
+    try (var files = Files.newDirectoryStream(host.files().folder(), PREFIX + "*")) {
       for (Path file : files) {
         if (RELEASED.equals(RunFolder.read(file))) {
-          IpAddress.parse(file.getFileName().toString()).ifPresent(released::add);
+          String name = file.getFileName().toString();
+          IpAddress.parse(name.substring(PREFIX.length())).ifPresent(released::add);
         }
       }
     }
@@ -42,7 +42,7 @@ final class TrackFiles {
   /** Must come before keepalived reads a configuration with the address. */
   void create(IpAddress address) throws IOException {
     if (!released.contains(address)) {
-      RunFolder.overwrite(folder.resolve(address.toString()), PASSIVE);
+      RunFolder.overwrite(file(address), PASSIVE);
     }
   }
 
@@ -63,9 +63,13 @@ final class TrackFiles {
     }
   }
 
+  private Path file(IpAddress address) {
+    return host.files().folder().resolve(PREFIX + address);
+  }
+
   private boolean write(IpAddress address, String value) {
     try {
-      RunFolder.overwrite(folder.resolve(address.toString()), value);
+      RunFolder.overwrite(file(address), value);
       return true;
     } catch (IOException e) {
       host.log("keepalived cannot be told about %s: %s".formatted(address, e));

@@ -51,6 +51,9 @@ public final class FakeNode implements Node, Time {
   /** Number of rules in each table of nftables. */
   public int rules;
 
+  /** Hardware address of each interface; null for none. */
+  public String mac;
+
   /** A command fails if its input has this text. */
   public String refusedInput = "\0";
 
@@ -171,8 +174,7 @@ public final class FakeNode implements Node, Time {
     return Link.withoutCopies(
         byNic.entrySet().stream()
             .map(
-                nic ->
-                    new Link(nic.getKey(), true, nic.getKey().equals("lo"), null, nic.getValue()))
+                nic -> new Link(nic.getKey(), true, nic.getKey().equals("lo"), mac, nic.getValue()))
             .toList());
   }
 

@@ -58,7 +58,7 @@ public final class PoolConfigWriter {
     blocks.sources();
     for (Vrrp vrrp : instances) {
       ConfigWord passive = joined(word("passive_"), address(vrrp.address()));
-      blocks.trackFile(passive, joined(word("passive/"), address(vrrp.address())));
+      blocks.trackFile(passive, joined(word("passive-"), address(vrrp.address())));
       blocks.instance(vrrp, word(""), passive);
     }
     return file.text();

@@ -95,7 +95,7 @@ final class VrrpBlocks {
         .forEach(source -> trackFile(sourceFile(source), joined(word("source-"), address(source))));
   }
 
-  /** {@code path}: below /run/mainstay. Any number but 0 in the file means FAULT. */
+  /** {@code path}: in /run/mainstay. Any number but 0 in the file means FAULT. */
   void trackFile(ConfigWord name, ConfigWord path) {
     file.block(
         () -> {

@@ -1,0 +1,127 @@
+package dev.mainstay.operator.agent.pool;
+
+import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.node.FakeNode;
+import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.protocol.pool.ServicePort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The node "a" of a pool with its agent, a network that answers ARP, and a kube-proxy. */
+final class PoolNode implements Arp {
+  static final IpAddress ADDRESS = IpAddress.of("192.0.2.200");
+  static final IpAddress PEER = IpAddress.of("192.0.2.12");
+  static final String OWN_MAC = "02:00:00:00:00:11";
+  static final List<Seat> SEATS =
+      List.of(new Seat("a", "eth0", IpAddress.of("192.0.2.11")), new Seat("b", "eth0", PEER));
+
+  /** With an even router id, the address prefers "a". */
+  static final Instance INSTANCE = new Instance(ADDRESS, 60, SEATS);
+
+  final FakeNode node = new FakeNode();
+
+  /** kube-proxy's answers by port. */
+  final Map<Integer, Answer> proxyAnswers = new HashMap<>();
+
+  private final List<Reply> replies = new ArrayList<>();
+  private final Path root;
+  private final Path run;
+  private ProxyWatch proxy;
+  PoolAgent agent;
+
+  PoolNode(Path root) throws IOException {
+    this.root = root;
+    this.run = root.resolve("run/mainstay");
+    node.mac = OWN_MAC;
+    node.rules = FilterTable.RULES;
+    Files.createDirectories(PoolAgent.offered(root));
+    startAgent();
+  }
+
+  static PoolConfig config(List<Instance> instances, Use... uses) {
+    return new PoolConfig(new PoolSlot(0), 100, List.of("a", "b"), instances, List.of(uses));
+  }
+
+  static Use use(Integer... healthPorts) {
+    return new Use(ADDRESS, List.of(ServicePort.of("80/TCP")), List.of(healthPorts));
+  }
+
+  void startAgent() throws IOException {
+    var host = new PoolHost("a", new PoolSlot(0), node, new RunFolder(run), node, node.log::add);
+    proxy =
+        new ProxyWatch(
+            Node.LOOPBACK, (to, _) -> Optional.ofNullable(proxyAnswers.get(to.getPort())), node);
+    agent = new PoolAgent(host, root, this, proxy, _ -> {});
+  }
+
+  /** As the entrypoint does. */
+  void startKeepalived() throws IOException {
+    new RunFolder(run).tell();
+    Files.writeString(run.resolve("keepalived.pid"), "7");
+    Files.writeString(run.resolve("vrrp.pid"), "8");
+    node.processes.putAll(Map.of(7L, 'S', 8L, 'S'));
+  }
+
+  /** Brings the configuration into force, with a running keepalived. */
+  PoolReport begin(PoolConfig config) throws IOException {
+    offer(config.text());
+    run(50);
+    startKeepalived();
+    return run(1000);
+  }
+
+  void offer(String text) throws IOException {
+    Files.writeString(PoolAgent.offered(root).resolve(PoolConfig.KEY), text);
+  }
+
+  /** Does a round every 50 ms, and returns the last report. */
+  PoolReport run(int millis) throws IOException {
+    PoolReport report = null;
+    for (int passed = 0; passed < millis; passed += 50) {
+      node.sleep(50);
+      Files.writeString(run.resolve("json/keepalived.json"), "[]");
+      report = agent.round();
+      var _ = proxy.ask(true);
+    }
+    return report;
+  }
+
+  boolean isReleased() throws IOException {
+    return Integer.parseInt(Files.readString(run.resolve("passive-" + ADDRESS)).strip()) == 0;
+  }
+
+  @Override
+  public void probe(String nic, String mac, IpAddress address) {
+    node.neighbours
+        .getOrDefault(address, List.of())
+        .forEach(from -> replies.add(new Reply(address, from, mac)));
+  }
+
+  @Override
+  public List<Reply> replies() {
+    List<Reply> arrived = List.copyOf(replies);
+    replies.clear();
+    return arrived;
+  }
+
+  @Override
+  public Set<String> ownHardwareAddresses() {
+    return Set.of(OWN_MAC);
+  }
+}
