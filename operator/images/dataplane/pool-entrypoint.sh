@@ -30,5 +30,4 @@ if ! configured; then
   done
 fi
 clean
-export LD_PRELOAD=/usr/local/lib/mainstay-send-buffer.so # or a dead peer would silence keepalived
 exec_keepalived
