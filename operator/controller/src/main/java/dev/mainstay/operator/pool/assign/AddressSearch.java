@@ -20,16 +20,19 @@ final class AddressSearch {
   private final List<Offer> offers;
   private final Grants grants;
   private final Map<IpAddress, String> strangers;
-  private final Set<IpAddress> shown;
+  private final Map<IpAddress, List<Request>> shown;
 
   /**
    * Creates it.
    *
    * @param strangers by address, a Service of another load balancer that has it
-   * @param shown addresses in the status of any Service
+   * @param shown by address, the served Services that have it in their status
    */
   AddressSearch(
-      List<Offer> offers, Grants grants, Map<IpAddress, String> strangers, Set<IpAddress> shown) {
+      List<Offer> offers,
+      Grants grants,
+      Map<IpAddress, String> strangers,
+      Map<IpAddress, List<Request>> shown) {
     this.offers =
         offers.stream()
             .sorted(
@@ -114,9 +117,11 @@ final class AddressSearch {
       Wish wish = service.wish();
       boolean asked =
           wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
-      // A pool whose addresses cannot be read may be the one that is meant.
+      // A pool whose addresses cannot be read may be the one that is meant. Ranges are IPv4.
       boolean fits =
-          offer.listed().isEmpty() || offer.listed().stream().anyMatch(a -> a.family() == family);
+          offer.listed().isEmpty()
+              ? family == Family.IPV4
+              : offer.listed().stream().anyMatch(a -> a.family() == family);
       if (asked && fits) {
         Optional<Problem> problem = closed(service, offer).or(() -> from(service, offer, family));
         if (problem.isEmpty()) {
@@ -154,7 +159,8 @@ final class AddressSearch {
           .map(this::take)
           .orElseGet(() -> notReady(offer));
     }
-    Set<IpAddress> busy = new HashSet<>(shown);
+    Set<IpAddress> busy = new HashSet<>(shown.keySet());
+    busy.addAll(strangers.keySet());
     busy.addAll(offer.nodes().foreign().keySet());
     busy.addAll(offer.pool().ledger().used());
     grants.all().forEach(grant -> busy.add(grant.address()));
@@ -182,7 +188,8 @@ final class AddressSearch {
                 () ->
                     offer.usable().contains(wanted.address()) ? Optional.empty() : notReady(offer))
             .or(() -> elsewhere(wanted))
-            .or(() -> grants.objection(wanted));
+            .or(() -> grants.objection(wanted))
+            .or(() -> stillShown(wanted));
     if (problem.isEmpty()) {
       grants.put(wanted);
     }
@@ -225,6 +232,12 @@ final class AddressSearch {
     }
     return Optional.ofNullable(wanted.offer().nodes().foreign().get(address))
         .map(machine -> Problem.foreignOwner(address, machine));
+  }
+
+  /** kube-proxy serves an address for each Service whose status has it, even without a lease. */
+  private Optional<Problem> stillShown(Grant wanted) {
+    List<Request> users = shown.getOrDefault(wanted.address(), List.of());
+    return users.contains(wanted.service()) ? Optional.empty() : Sharing.objection(wanted, users);
   }
 
   private static Optional<Problem> problem(PoolReason reason, String text) {

@@ -9,11 +9,9 @@ import dev.mainstay.operator.status.PoolReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,8 +30,10 @@ public final class Allocator {
   private Allocator(List<Offer> offers, List<Request> services, Map<IpAddress, String> strangers) {
     this.offers = offers;
     this.services = services;
-    Set<IpAddress> shown = new HashSet<>(strangers.keySet());
-    services.forEach(service -> shown.addAll(service.shown()));
+    Map<IpAddress, List<Request>> shown = new HashMap<>();
+    for (Request service : services) {
+      service.shown().forEach(a -> shown.computeIfAbsent(a, _ -> new ArrayList<>()).add(service));
+    }
     search = new AddressSearch(offers, grants, strangers, shown);
   }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Checks each pool, and says what it offers. A stalled pool keeps what it has and gives nothing.
@@ -63,24 +64,19 @@ public final class PoolPolicy {
             .or(() -> noNodes(nodes))
             .or(() -> ipvs(nodes))
             .or(() -> outsideSubnets(nodes, listed));
+    Predicate<IpAddress> keeps = address -> !cluster.virtualIps().containsKey(address);
     List<IpAddress> prepared =
         problem.isEmpty() && !pool.deleted()
             ? listed
             : pool.instances().stream()
                 .map(PoolConfig.Instance::address)
                 .filter(address -> ranges.mistake().isPresent() || listed.contains(address))
-                .filter(address -> !overlaps.containsKey(address))
+                .filter(address -> !overlaps.containsKey(address) && keeps.test(address))
                 .toList();
     // The nodes look for foreign owners while they join.
     boolean open = problem.isEmpty() && !pool.deleted() && !pool.speakers().isEmpty();
     return new Offer(
-        nodes,
-        listed,
-        prepared,
-        open ? listed : List.of(),
-        problem,
-        Optional.empty(),
-        address -> !cluster.virtualIps().containsKey(address));
+        nodes, listed, prepared, open ? listed : List.of(), problem, Optional.empty(), keeps);
   }
 
   private Offer borrowed(PoolNodes nodes) {

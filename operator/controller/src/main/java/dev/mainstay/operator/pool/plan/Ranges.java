@@ -33,15 +33,17 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
   }
 
   private static Ranges entry(String text) {
+    // Some programs read a number with a leading zero as octal.
+    boolean padded =
+        text.contains(".") && Pattern.compile("(^|[^\\p{XDigit}:])0\\d").matcher(text).find();
     Optional<IpPrefix> prefix = IpPrefix.parse(text);
-    if (prefix.isPresent()) {
+    if (prefix.isPresent() && !padded) {
       return prefix(prefix.get());
     }
     // Word processors turn a hyphen into a dash.
     List<String> ends = List.of(text.split("\\s*\\p{Pd}\\s*", -1));
     List<IpAddress> parsed = IpAddress.parseAll(ends);
-    boolean padded = Pattern.compile("(^|[^\\p{XDigit}:])0\\d").matcher(text).find();
-    if (ends.size() > 2 || parsed.size() < ends.size() || (padded && text.contains("."))) {
+    if (ends.size() > 2 || parsed.size() < ends.size() || padded) {
       return wrong(
           "is no address, range or prefix. Write one in each entry, without leading zeros, like"
               + " 192.0.2.200, 192.0.2.200-192.0.2.231 or 192.0.2.224/28.");
