@@ -37,7 +37,11 @@ class ArchitectureTest {
     "..operator.etcd.report..",
     "..operator.etcd.actions..",
     "..operator.etcd.backup..",
-    "..operator.etcd.recovery.."
+    "..operator.etcd.recovery..",
+    "..operator.pool.plan..",
+    "..operator.pool.assign..",
+    "..operator.pool.dataplane..",
+    "..operator.pool.report.."
   };
 
   private static final String[] PROVIDERS = {"..endpoint.keepalived..", "..endpoint.kubevip.."};
@@ -71,9 +75,9 @@ class ArchitectureTest {
           .because("kube.Nodes keeps the few fields that are needed");
 
   @ArchTest
-  static final ArchRule endpointAndEtcdAreIndependent =
+  static final ArchRule endpointEtcdAndPoolAreIndependent =
       slices()
-          .matching("dev.mainstay.operator.(endpoint|etcd)..")
+          .matching("dev.mainstay.operator.(endpoint|etcd|pool)..")
           .should()
           .notDependOnEachOther()
           .because("what one needs of the other is an interface in status or kube");
@@ -85,7 +89,11 @@ class ArchitectureTest {
           .resideInAPackage("..operator.vrrp..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..operator.endpoint..", "..operator.etcd..", "dev.mainstay.api..")
+          .resideInAnyPackage(
+              "..operator.endpoint..",
+              "..operator.etcd..",
+              "..operator.pool..",
+              "dev.mainstay.api..")
           .because("every kind of resource that has addresses uses it");
 
   @ArchTest

@@ -18,6 +18,8 @@ import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
+import dev.mainstay.operator.pool.PoolMetrics;
+import dev.mainstay.operator.pool.SimulatedPools;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -112,7 +114,7 @@ class AlertMetricsTest {
   void statesInAlertsExist() throws IOException {
     // Given
     List<String> states = Arrays.stream(State.values()).map(Enum::name).toList();
-    Pattern state = Pattern.compile("state=\"([^\"]*)\"");
+    Pattern state = Pattern.compile("mainstay_etcd_state\\{state=\"([^\"]*)\"");
 
     // When
     List<String> used =
@@ -137,7 +139,7 @@ class AlertMetricsTest {
     return Pattern.compile("(?m)^" + parts.group(1) + "(?=[{ ])" + labels);
   }
 
-  /** The metrics page of a replica that watches one endpoint and one etcd cluster. */
+  /** The metrics page of a replica that watches one endpoint, one etcd cluster and one pool. */
   private String everything() throws Exception {
     ReplicaMetrics.register(registry, () -> true, () -> true);
     new Readiness(() -> 1000, registry).reached();
@@ -159,6 +161,8 @@ class AlertMetricsTest {
       tagged.config().commonTags("topology", "backed-up");
       new BackupMetrics(tagged).show(BackupSamples.status("cp-1", Instant.EPOCH));
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of(), List.of());
+      var pools = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "");
+      new PoolMetrics(registry).show(List.copyOf(pools.settle().states.values()), 0);
       return registry.scrape();
     }
   }

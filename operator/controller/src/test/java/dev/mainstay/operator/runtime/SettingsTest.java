@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.pool.cluster.PoolSettings;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,16 +52,31 @@ class SettingsTest {
     assertThat(Settings.from(env).hostAddress()).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'',", "class, false", "all, true"})
+  void addressPoolsAreOffOrServeOneClassOrAlsoServicesWithoutOne(
+      String value, Boolean withoutClass) {
+    // Given
+    var env = new HashMap<>(NEEDED);
+    env.put("MAINSTAY_ADDRESS_POOLS", value);
+
+    // Then
+    assertThat(Settings.from(env).pools().map(PoolSettings::withoutClass).orElse(null))
+        .isEqualTo(withoutClass);
+  }
+
   @Test
   void errorNamesAllWrongVariables() {
     // Given
     var env = new HashMap<>(NEEDED);
     env.remove("POD_NAME");
     env.put("MAINSTAY_HTTP_PORT", "0");
+    env.put("MAINSTAY_ADDRESS_POOLS", "true");
 
     // Then
     assertThatThrownBy(() -> Settings.from(env))
         .hasMessageContaining("POD_NAME is not set")
+        .hasMessageContaining("MAINSTAY_ADDRESS_POOLS is neither class nor all")
         .hasMessageContaining("MAINSTAY_HTTP_PORT is no port: 0");
   }
 }

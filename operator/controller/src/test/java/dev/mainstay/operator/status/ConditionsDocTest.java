@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** docs/conditions.md must explain every reason that a resource can have. */
+/** The docs must explain every reason that a resource can have. */
 class ConditionsDocTest {
   private static final Path DOC = Path.of("../../docs/conditions.md");
 
@@ -19,6 +19,17 @@ class ConditionsDocTest {
     // Then
     for (EndpointReason reason : EndpointReason.values()) {
       assertThat(text).as("docs/conditions.md").contains("`" + reason.text() + "`");
+    }
+  }
+
+  @Test
+  void docsExplainEveryReasonOfPoolsAndServices() throws IOException {
+    // When
+    String text = Files.readString(DOC.resolveSibling("services.md"));
+
+    // Then
+    for (PoolReason reason : PoolReason.values()) {
+      assertThat(text).as("docs/services.md").contains("`" + reason.text() + "`");
     }
   }
 }

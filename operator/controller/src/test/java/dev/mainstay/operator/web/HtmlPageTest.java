@@ -168,6 +168,18 @@ class HtmlPageTest {
         .doesNotContain("<script");
   }
 
+  @Test
+  void textOfPoolsAndServicesIsNoHtml() {
+    // Given
+    var row = new PoolPage.Row("<x-a>", "<x-b>", List.of("<x-c>"), List.of("<x-d>"));
+    var pools = new PoolPage(List.of(row));
+
+    // Then
+    assertThat(HtmlPage.of(StatusView.of("", List.of(), List.of(), pools, NOW, "")))
+        .contains("&lt;x-a&gt;", "&lt;x-b&gt;", "&lt;x-c&gt;", "&lt;x-d&gt;")
+        .doesNotContain("<x-");
+  }
+
   /** It also has to work while there is no way to the Internet. */
   @Test
   void pageLoadsNothing() throws IOException {

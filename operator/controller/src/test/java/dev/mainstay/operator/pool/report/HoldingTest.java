@@ -1,0 +1,120 @@
+package dev.mainstay.operator.pool.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.pool.SimulatedPools;
+import dev.mainstay.operator.protocol.pool.PoolReport.State;
+import dev.mainstay.operator.status.ConditionType;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Who has an address, and when a Service is told. At the start n1 has it. */
+class HoldingTest {
+  private final SimulatedPools sim =
+      new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "").settle();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          N1              | N2      | N3      | CONDITION            | MESSAGE
+          BACKUP          | HOLDS   | BACKUP  | True AsExpected      | Node n2 has 192.0.2.200.
+          HOLDS           | NO_POD  | NO_POD  | True NoBackup        | a ready pod on one of: n2, n3.
+          HOLDS           |         | WAITING | True NoBackup        | Add a node to AddressPool lan
+          HOLDS           | HOLDS   | BACKUP  | False SeveralHolders | The nodes n1, n2 all have
+          NO_POD          | NO_POD  | NO_POD  | False NoReadyPod     | one of: n1, n2, n3.
+          FOREIGN         | WAITING | WAITING | False ForeignOwner   | another machine
+          PROXY_UNHEALTHY | WAITING | WAITING | False NoHolder       | kube-proxy is unhealthy on n1
+          WAITING         | WAITING | WAITING | False NoHolder       | kubectl describe addresspool lan
+                          | BACKUP  | NO_POD  | Unknown NotObserved  | n1 may have it
+          """)
+  void serviceIsToldWhatTheNodesReport(
+      State first, State second, State third, String condition, String message) {
+    // When
+    report(first, second, third);
+    sim.settleAndWait();
+
+    // Then
+    assertThat(held().getStatus() + " " + held().getReason()).isEqualTo(condition);
+    assertThat(held().getMessage()).contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, AsExpected", "6, NoHolder"})
+  void badNewsWaitsForSomeSeconds(int seconds, String reason) {
+    // Given
+    report(State.WAITING, State.BACKUP, State.BACKUP);
+
+    // When
+    sim.settle().time.pass(Duration.ofSeconds(seconds));
+    sim.settle();
+
+    // Then
+    assertThat(held().getReason()).isEqualTo(reason);
+    assertThat(sim.states.get("lan").atRest()).isEqualTo(reason.equals("NoHolder"));
+  }
+
+  @Test
+  void moveThatLooksLikeTwoHoldersIsOnlyReportedAsMove() {
+    // Given
+    sim.events.clear();
+    report(State.HOLDS, State.HOLDS, State.BACKUP);
+    sim.settle();
+
+    // When
+    report(null, State.HOLDS, State.BACKUP);
+    sim.round();
+
+    // Then
+    assertThat(sim.events).isEmpty();
+    assertThat(sim.states.get("lan").moves().values())
+        .containsExactly("192.0.2.200 has moved from node n1 to node n2.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HOLDS, NoBackup", "NO_POD, NoReadyPod"})
+  void newLeaderTakesNoBadNewsBack(State first, String reason) {
+    // Given
+    report(first, State.NO_POD, State.NO_POD);
+    sim.settleAndWait();
+
+    // When
+    sim.changeLeader();
+
+    // Then
+    assertThat(sim.round()).as("a round writes").isFalse();
+    assertThat(held().getReason()).isEqualTo(reason);
+  }
+
+  @Test
+  void holderOfAnEndpointsAddressComesFromItsStatus() {
+    // Given
+    sim.around.serveVirtualIp("192.0.2.100");
+
+    // When
+    sim.pool("api", "controlPlaneEndpoint: main").service("web", "pool=api").settle();
+
+    // Then
+    assertThat(held().getMessage()).isEqualTo("Node n1 has 192.0.2.100.");
+  }
+
+  /** Null: the node does not answer. */
+  private void report(State... states) {
+    for (int i = 0; i < states.length; i++) {
+      if (states[i] == null) {
+        sim.around.silent.add("n" + (i + 1));
+      } else {
+        sim.around.states.put("n" + (i + 1), states[i]);
+      }
+    }
+  }
+
+  private Condition held() {
+    return sim.condition("web", ConditionType.ADDRESS_HELD).orElseThrow();
+  }
+}
