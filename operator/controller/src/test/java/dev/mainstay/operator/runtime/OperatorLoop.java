@@ -76,11 +76,16 @@ final class OperatorLoop implements AutoCloseable {
     thread.start();
   }
 
+  /** Starts with these environment variables in place of the usual ones. */
+  void start(Map<String, String> changes) {
+    install(changes);
+    start();
+  }
+
   /** Starts another operator, with these environment variables in place of the usual ones. */
   void restart(Map<String, String> changes) {
     stop();
-    install(changes);
-    start();
+    start(changes);
   }
 
   @Override

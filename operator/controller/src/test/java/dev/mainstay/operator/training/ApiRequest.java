@@ -72,8 +72,8 @@ record ApiRequest(
   }
 
   /**
-   * Whether the request's selectors match the object. Supports only equality of labels and of the
-   * name, because the operator uses no other selectors.
+   * Whether the request's selectors match the object. Supports only equality, and the presence of a
+   * label, because the operator uses no other selectors.
    */
   boolean selects(JsonNode object) {
     String field = query.getOrDefault("fieldSelector", "");
@@ -85,7 +85,18 @@ record ApiRequest(
         && (labels.isEmpty()
             || Arrays.stream(labels.split(",", -1))
                 .map(term -> term.split("=", 2))
-                .allMatch(t -> object.at("/metadata/labels").path(t[0]).asText().equals(t[1])));
+                .allMatch(t -> hasLabel(object, t)));
+  }
+
+  /** Whether the request is about this collection, alone or with those of the other namespaces. */
+  boolean covers(String stored) {
+    return collection.equals(stored)
+        || collection.equals(stored.replaceFirst("/namespaces/[^/]+/", "/"));
+  }
+
+  private static boolean hasLabel(JsonNode object, String[] term) {
+    JsonNode labels = object.at("/metadata/labels");
+    return term.length == 1 ? labels.has(term[0]) : labels.path(term[0]).asText().equals(term[1]);
   }
 
   private static String text(JsonNode object, String pointer) {

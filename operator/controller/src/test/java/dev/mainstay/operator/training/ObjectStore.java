@@ -49,6 +49,15 @@ public final class ObjectStore {
     return new ArrayList<>(of(collection).values());
   }
 
+  /** The objects that a list or a watch is about. */
+  synchronized List<ObjectNode> selected(ApiRequest request) {
+    return collections.keySet().stream()
+        .filter(request::covers)
+        .flatMap(collection -> list(collection).stream())
+        .filter(request::selects)
+        .toList();
+  }
+
   /** Stores the object of a manifest. */
   public ObjectNode put(String collection, String json) {
     return put(collection, parsed(json));

@@ -170,7 +170,7 @@ final class StandInApiServer implements AutoCloseable {
     list.put("apiVersion", "v1").put("kind", "List");
     list.withObject("/metadata").put("resourceVersion", String.valueOf(objects.version()));
     var items = list.putArray("items");
-    objects.list(request.collection()).stream().filter(request::selects).forEach(items::add);
+    objects.selected(request).forEach(items::add);
     return list.toString();
   }
 
@@ -184,14 +184,14 @@ final class StandInApiServer implements AutoCloseable {
     Runnable stop =
         objects.watch(
             (changed, event) -> {
-              if (changed.equals(request.collection()) && request.selects(event.get("object"))) {
+              if (request.covers(changed) && request.selects(event.get("object"))) {
                 events.add(event);
               }
             });
     try {
       long since = Long.parseLong(request.query().getOrDefault("resourceVersion", "0"));
-      for (ObjectNode object : objects.list(request.collection())) {
-        if (object.at("/metadata/resourceVersion").asLong() > since && request.selects(object)) {
+      for (ObjectNode object : objects.selected(request)) {
+        if (object.at("/metadata/resourceVersion").asLong() > since) {
           events.add(
               ObjectStore.JSON.createObjectNode().put("type", "MODIFIED").set("object", object));
         }

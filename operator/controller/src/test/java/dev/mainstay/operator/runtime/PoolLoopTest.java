@@ -1,0 +1,112 @@
+package dev.mainstay.operator.runtime;
+
+import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
+import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolReport.State;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.training.Refusal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A pool from its creation to its deletion, in the whole operator. Its only node is cp-1, whose
+ * agent runs each configuration at once and holds each address in use.
+ */
+class PoolLoopTest {
+  private static final String POOLS = "/apis/mainstay.dev/v1alpha1/addresspools";
+  private static final String SERVICES = "/api/v1/namespaces/default/services";
+  private static final String OPERAND = "mainstay-pool-main";
+
+  @Test
+  void serviceGetsItsAddressAfterTheLedgerAndDeletionLeavesNothing(@TempDir Path folder)
+      throws Exception {
+    try (var loop = new OperatorLoop(folder);
+        var _ = new LocalServer(new PoolSlot(0).statusPort(), "/status", _ -> report(loop))) {
+      // Given
+      var user = new User(loop);
+      loop.objects().delete(OperatorLoop.ENDPOINTS, "main");
+      user.patch(User.NODES, "cp-1", "{'metadata': {'labels': {'lb': 'yes'}}}");
+      user.put(
+          POOLS,
+          """
+          {'apiVersion': 'mainstay.dev/v1alpha1', 'kind': 'AddressPool', 'metadata': {'name': 'main'},
+           'spec': {'addresses': ['192.0.2.200/30'], 'nodeSelector': {'matchLabels': {'lb': 'yes'}}}}""");
+      loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class"));
+      loop.awaitCondition(POOLS, "Ready", "True AsExpected");
+
+      // When another leader seems to write the ledger
+      try (Refusal conflict = loop.refuse(Integer.MAX_VALUE, "PATCH", "configmaps", 409)) {
+        user.put(
+            SERVICES,
+            """
+            {'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': 'main', 'namespace': 'default'},
+             'spec': {'type': 'LoadBalancer', 'loadBalancerClass': 'mainstay.dev/vrrp', 'ports': [{'port': 80}]}}""");
+        loop.eventually(() -> assertThat(conflict.refused()).isGreaterThan(1));
+
+        // Then
+        assertThat(loop.versions(SERVICES, "main")).hasSize(1);
+      }
+
+      // When the ledger can be written, then
+      loop.awaitCondition(SERVICES, "mainstay.dev/AddressAssigned", "True Assigned");
+      assertThat(
+              loop.versions(SERVICES, "main")
+                  .getLast()
+                  .at("/status/loadBalancer/ingress/0/ip")
+                  .asText())
+          .isEqualTo("192.0.2.200");
+      loop.eventually(
+          () ->
+              assertThat(loop.conditions(SERVICES).get("mainstay.dev/AddressHeld"))
+                  .startsWith("True"));
+      loop.eventually(() -> assertThat(loop.events()).containsOnlyOnce("Normal Service Assigned"));
+
+      // When the pool is deleted while it is in use
+      loop.eventually(
+          () ->
+              assertThat(loop.versions(POOLS, "main").getLast().at("/metadata/finalizers"))
+                  .hasSize(1));
+      loop.objects().delete(POOLS, "main");
+
+      // Then
+      loop.awaitCondition(POOLS, "Stalled", "True AddressesInUse");
+      assertThat(loop.names(DAEMON_SETS)).contains(OPERAND);
+
+      // When its last Service is deleted
+      loop.objects().delete(SERVICES, "main");
+
+      // Then
+      loop.eventually(() -> assertThat(loop.names(POOLS)).isEmpty());
+      assertThat(loop.names(DAEMON_SETS)).doesNotContain(OPERAND);
+      assertThat(loop.names(CONFIG_MAPS)).doesNotContain(OPERAND);
+    }
+  }
+
+  private static LocalServer.Page report(OperatorLoop loop) {
+    Optional<String> text =
+        loop.objects().get(CONFIG_MAPS, OPERAND).map(m -> m.at("/data/" + PoolConfig.KEY).asText());
+    var report =
+        new PoolReport(
+            "cp-1",
+            text.map(ConfigHash::of).orElse(""),
+            "",
+            false,
+            List.of(new PoolReport.Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24")))),
+            text.stream()
+                .flatMap(config -> PoolConfig.read(config).uses().stream())
+                .map(use -> new PoolReport.Address(use.address(), State.HOLDS, ""))
+                .toList());
+    return new LocalServer.Page(200, report.text());
+  }
+}
