@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.node.Time;
+import dev.mainstay.operator.protocol.report.PollPhase;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +23,11 @@ public final class AgentClock implements Time {
   @Override
   public String now() {
     return MILLIS.format(Instant.now());
+  }
+
+  /** Milliseconds until the moment of each second at which the agents work. */
+  public long untilNextRound() {
+    return PollPhase.AGENT.after(Instant.now()).toMillis();
   }
 
   @Override

@@ -17,11 +17,9 @@ import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReportWriter;
-import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
 
 /**
@@ -159,7 +157,7 @@ public final class AgentMain {
 
   /** Waits for the next round or the next change, whichever comes first. */
   private void pause() {
-    long end = clock.millis() + PollPhase.AGENT.after(Instant.now()).toMillis();
+    long end = clock.millis() + clock.untilNextRound();
     while (true) {
       long look = lookAround();
       long left = Math.max(0, end - clock.millis());

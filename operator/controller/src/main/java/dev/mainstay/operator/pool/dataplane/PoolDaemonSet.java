@@ -44,7 +44,7 @@ public final class PoolDaemonSet {
     }
     ContainerBuilder agent =
         container("agent", slot, settings)
-            .withCommand(NodeAgent.JAVA, "dev.mainstay.operator.agent.pool.PoolAgentMain")
+            .withCommand(NodeAgent.JAVA, "dev.mainstay.operator.agent.pool.runtime.PoolAgentMain")
             .addToVolumeMounts(NodeAgent.runMount(), Operand.readOnly("pool", "/etc/mainstay/pool"))
             // For addresses and nftables, for ARP, and for noticing a lost address in time.
             .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW", "SYS_NICE").build());

@@ -17,19 +17,17 @@ import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
-import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The process of a pool's agent. Whatever fails is tried again. */
-public final class PoolAgentMain {
+public final class PoolProcess {
   /** Between two rounds while something is under way. */
   private static final long HURRY_MILLIS = 50;
 
@@ -60,7 +58,8 @@ public final class PoolAgentMain {
   private volatile boolean ending;
   private List<Link> links = List.of();
 
-  private PoolAgentMain(Map<String, String> env, Path root) throws IOException {
+  /** {@code root}: folder in which the agent finds all its files. */
+  public PoolProcess(Map<String, String> env, Path root) throws IOException {
     host =
         new PoolHost(
             env.getOrDefault("NODE_NAME", ""),
@@ -81,12 +80,8 @@ public final class PoolAgentMain {
     agent = new PoolAgent(host, root, new LinuxArp(), proxy, sources::observe);
   }
 
-  /** The environment is that of the DaemonSet. */
-  public static void main(String[] args) throws IOException {
-    new PoolAgentMain(System.getenv(), Path.of("/")).run();
-  }
-
-  private void run() {
+  /** Returns when the process was told to end. */
+  public void run() {
     log("agent of the pool in slot " + host.slot().number());
     Runtime.getRuntime().addShutdownHook(new Thread(this::awaitEnd));
     workers.start("pages", this::serve);
@@ -97,7 +92,7 @@ public final class PoolAgentMain {
     workers.watchRounds();
     do {
       round();
-      var _ = changes.await(ending || agent.hurries() ? HURRY_MILLIS : untilNextSecond());
+      var _ = changes.await(ending || agent.hurries() ? HURRY_MILLIS : clock.untilNextRound());
     } while (!(ending && agent.end()));
     ended.countDown();
   }
@@ -162,14 +157,10 @@ public final class PoolAgentMain {
         changes.tell();
       }
       if (all) {
-        due = clock.millis() + untilNextSecond();
+        due = clock.millis() + clock.untilNextRound();
       }
       var _ = newPorts.await(proxy.hasNewPorts() ? NEW_PORT_MILLIS : due - clock.millis());
     }
-  }
-
-  private static long untilNextSecond() {
-    return PollPhase.AGENT.after(Instant.now()).toMillis();
   }
 
   private void log(String line) {
