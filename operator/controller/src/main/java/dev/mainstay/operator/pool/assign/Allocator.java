@@ -97,6 +97,7 @@ public final class Allocator {
     if (first
         && service.families().contains(family)
         && grant.offer().keeps().test(grant.address())
+        && !grant.wasMistaken()
         && grants.objection(grant).isEmpty()) {
       grants.put(grant);
     }

@@ -7,6 +7,29 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 /** One address of one Service. */
 public record Grant(Request service, Offer offer, IpAddress address) {
   Lease lease() {
-    return new Lease(address, service.namespace(), service.name(), service.uid(), service.terms());
+    return new Lease(
+        address,
+        service.namespace(),
+        service.name(),
+        service.uid(),
+        service.terms(),
+        isProvisional());
+  }
+
+  /**
+   * Whether the nodes have found another machine on a new address. They look at free addresses only
+   * once a minute, and again before they take one.
+   */
+  boolean wasMistaken() {
+    return offer.nodes().foreign().containsKey(address) && isProvisional();
+  }
+
+  private boolean isProvisional() {
+    return !offer.nodes().hold(address)
+        && offer.pool().ledger().leases().stream()
+            .filter(lease -> lease.address().equals(address) && lease.uid().equals(service.uid()))
+            .map(Lease::provisional)
+            .findFirst()
+            .orElseGet(() -> !service.shown().contains(address));
   }
 }

@@ -16,7 +16,11 @@ import java.util.Map;
  * also removes what another controller has written, such as the address of a former load balancer.
  */
 final class MergePatch {
-  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+  private static final PatchContext MERGE =
+      new PatchContext.Builder()
+          .withPatchType(PatchType.JSON_MERGE)
+          .withFieldManager(ServerSideApply.FIELD_MANAGER)
+          .build();
 
   private MergePatch() {}
 

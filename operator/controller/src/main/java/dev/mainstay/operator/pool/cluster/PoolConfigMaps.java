@@ -15,6 +15,7 @@ import dev.mainstay.operator.vrrp.plan.PoolClaims;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class PoolConfigMaps {
   private final String namespace;
   private final ObjectMapper json;
   private Map<String, ConfigMap> byPool = Map.of();
+
+  /** Replaces a lost configuration. A new one could have other router ids than the nodes use. */
+  private final Map<String, PoolConfig> lastRead = new HashMap<>();
 
   public PoolConfigMaps(KubernetesClient client, String namespace, ObjectMapper json) {
     this.client = client;
@@ -69,6 +73,7 @@ public final class PoolConfigMaps {
               ledger -> new Pool(name, ledger.spec(), true, Optional.empty(), config(name), ledger))
           .ifPresent(pool -> pools.putIfAbsent(name, pool));
     }
+    lastRead.keySet().retainAll(pools.keySet());
     return List.copyOf(pools.values());
   }
 
@@ -94,6 +99,7 @@ public final class PoolConfigMaps {
   }
 
   public void delete(Pool pool) {
+    lastRead.remove(pool.name());
     ConfigMap read = byPool.get(pool.name());
     if (read != null) {
       client.resource(read).lockResourceVersion(read.getMetadata().getResourceVersion()).delete();
@@ -105,7 +111,10 @@ public final class PoolConfigMaps {
   }
 
   private Optional<PoolConfig> config(String pool) {
-    return Optional.ofNullable(byPool.get(pool)).flatMap(PoolClaims::config);
+    Optional.ofNullable(byPool.get(pool))
+        .flatMap(PoolClaims::config)
+        .ifPresent(config -> lastRead.put(pool, config));
+    return Optional.ofNullable(lastRead.get(pool));
   }
 
   /** A damaged ledger is like a lost one: the status of the Services tells what it had. */

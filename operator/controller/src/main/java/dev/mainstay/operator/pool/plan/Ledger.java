@@ -25,8 +25,19 @@ public record Ledger(AddressPoolSpec spec, List<Lease> leases, List<IpAddress> f
     freed = List.copyOf(freed);
   }
 
-  /** {@code terms}: hash of all that decided whether the Service may share the address. */
-  public record Lease(IpAddress address, String namespace, String name, String uid, String terms) {
+  /**
+   * One address of one Service.
+   *
+   * @param terms hash of all that decided whether the Service may share the address
+   * @param provisional whether the address has never worked for it, so that it can be taken back
+   */
+  public record Lease(
+      IpAddress address,
+      String namespace,
+      String name,
+      String uid,
+      String terms,
+      boolean provisional) {
     public String service() {
       return namespace + "/" + name;
     }

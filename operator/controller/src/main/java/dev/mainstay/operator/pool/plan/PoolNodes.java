@@ -149,6 +149,13 @@ public record PoolNodes(
         .filter(prefix -> !prefix.isHost());
   }
 
+  /** Whether a node reports that it has the address. */
+  public boolean hold(IpAddress address) {
+    return reports.values().stream()
+        .flatMap(report -> report.address(address).stream())
+        .anyMatch(entry -> entry.state() == PoolReport.State.HOLDS);
+  }
+
   /** By address, the hardware address of a machine that has it and is no node of the pool. */
   public Map<IpAddress, String> foreign() {
     Map<IpAddress, String> foreign = new HashMap<>();

@@ -27,6 +27,7 @@ class RealCheckerTest extends ImageTestBase {
   @Test
   void keepalivedAcceptsEveryGolden() throws IOException {
     gather("keepalived");
+    gather("pool/keepalived");
 
     assertThat(DataPlaneImage.check(directory, KEEPALIVED))
         .satisfies(result -> assertThat(result.code()).as(result.output()).isZero());

@@ -8,6 +8,7 @@ import dev.mainstay.operator.pool.PoolSurroundings;
 import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -67,6 +68,31 @@ class AllocatorTest {
 
     // Then
     assertThat(sim.outcome("web")).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          service             | at first | outcome
+          pool=lan            | WAITING  | Assigned 192.0.2.201
+          address=192.0.2.200 | WAITING  | ForeignOwner
+          pool=lan            | HOLDS    | Assigned 192.0.2.200
+          status=192.0.2.200  | WAITING  | Assigned 192.0.2.200
+          """)
+  void foreignAddressIsTakenBackOnlyIfItNeverWorked(String words, State atFirst, String outcome) {
+    // Given
+    sim.around.nodes.keySet().forEach(node -> sim.around.states.put(node, atFirst));
+    sim.service("web", words).settle();
+
+    // When
+    sim.around.states.replaceAll((_, _) -> State.WAITING);
+    sim.around.foreign.add(IpAddress.of("192.0.2.200"));
+
+    // Then
+    assertThat(sim.settle().outcome("web")).isEqualTo(outcome);
   }
 
   @Test
@@ -172,7 +198,7 @@ class AllocatorTest {
     // Given
     sim.pool("other", "addresses: [192.0.2.210]").service("web", "pool=" + kept).settle();
     String terms = sim.pools.get(kept).ledger().leases().getFirst().terms();
-    sim.store(ended, List.of(new Ledger.Lease(second, "shop", "web", "web", terms)));
+    sim.store(ended, List.of(new Ledger.Lease(second, "shop", "web", "web", terms, false)));
 
     // When
     sim.service("web", "").settle();
