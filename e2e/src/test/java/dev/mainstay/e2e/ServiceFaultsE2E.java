@@ -22,6 +22,7 @@ import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,6 +213,7 @@ class ServiceFaultsE2E implements ServiceWishTests, BadPoolTests {
   void failoverNeedsNoApiServer() {
     // Given
     ServiceProbe web = stage.serveOnWorker("no-api");
+    List<String> many = serveMany();
     List<LabNode> servers = cluster.controlPlaneNodes();
     try (OutageProbe probe = web.outages().calmLimit(Duration.ofSeconds(5)).start()) {
       servers.forEach(node -> cluster.faults().killProcess(node, API_SERVER, "STOP"));
@@ -226,6 +228,37 @@ class ServiceFaultsE2E implements ServiceWishTests, BadPoolTests {
       assertThat(cluster.kernelHolders(web.address(), servers)).containsExactly("cp-3");
       assertThatThrownBy(cluster::liveControlPlaneNode).hasMessageContaining("no API server");
     }
+    assertDeadPeerSilencesNobody(many, servers);
+  }
+
+  /** So many that their advertisements to a dead node would fill an ordinary send buffer. */
+  private List<String> serveMany() {
+    pools.apply("many", pools.range(140, 199), "autoAssign: false");
+    services.apply(
+        IntStream.range(0, 60)
+            .mapToObj(i -> WebService.named("many-" + i).tcp(80).from("many"))
+            .toArray(WebService[]::new));
+    List<String> many = IntStream.rangeClosed(140, 199).mapToObj(pools::address).toList();
+    var _ = pools.awaitHolderWithBackup("many", many.getLast());
+    return many;
+  }
+
+  /**
+   * Without an entry for the dead node, the kernel keeps the packets for it while it asks by ARP.
+   */
+  private void assertDeadPeerSilencesNobody(List<String> addresses, List<LabNode> alive) {
+    alive.forEach(node -> cluster.exec(node, "ip", "neighbour", "flush", "all").orThrow("flush"));
+    for (LabNode node : alive) {
+      assertThat(cluster.exec(node, "timeout", "4", "ip", "-o", "monitor", "address").stdout())
+          .as("addresses that came or went on " + node.name())
+          .doesNotContain(addresses.stream().map(address -> address + "/").toList());
+    }
+    List<String> held =
+        alive.stream()
+            .flatMap(node -> cluster.exec(node, "ip", "-4", "-o", "address").stdout().lines())
+            .flatMap(line -> addresses.stream().filter(address -> line.contains(address + "/")))
+            .toList();
+    assertThat(held).containsExactlyInAnyOrderElementsOf(addresses);
   }
 
   private void label(LabNode node, String label) {
