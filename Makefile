@@ -43,7 +43,7 @@ e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with a
 verify: ## without a cluster, in about half an hour on two cores: format, static checks, unit tests
 	@bash $(LAB)/run.sh ./mvnw -B -ntp verify -DskipITs
 
-demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch and new connections waited
+demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch, new connections and a Service waited
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.demo.DemoMain
 
 bench: ## the fault table of Mainstay and the footprint of operator and node agent, also with 5 000 Nodes; about 35 minutes (ARGS=--anew to measure again)
