@@ -2,8 +2,8 @@
 # Builds the lab's images; with "toolbox" the container with JDK 25, with "kube-vip" that program, with "peers" what the
 # benchmark measures beside Mainstay, with "etcd-previous" the etcd that is upgraded, with "browser" Chromium, with "helm4"
 # that program, with "kubernetes VERSION" the nodes of another version, with "service-peers" kube-vip and MetalLB, with
-# "load-balancer-tests" Kubernetes' own tests. An image is left alone when its label carries the digest of its recipe; the
-# layers of an interrupted build are Docker's own cache.
+# "load-balancer-tests" Kubernetes' own tests and CoreDNS. An image is left alone when its label carries the digest of its
+# recipe; the layers of an interrupted build are Docker's own cache.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -133,6 +133,7 @@ if [[ ${1:-} == load-balancer-tests ]]; then
   from=(load-balancer-tests mainstay/lab-go:dev mainstay/lab-kubernetes:dev)
   TIMEOUT=3000 build mainstay/lab-agnhost:dev "${from[@]}" --target agnhost
   TIMEOUT=3000 build mainstay/lab-load-balancer-tests:dev "${from[@]}" --target client
+  build mainstay/lab-coredns:dev coredns mainstay/lab-go:dev
   exit 0
 fi
 

@@ -7,7 +7,7 @@
 #   kube-vip  kube-vip from its Go module, for the provider KubeVip
 #   peers   the same, and keepalived with HAProxy as in the kubeadm document (for make bench-failover and bench-idle)
 #   service-peers  kube-vip and MetalLB from their Go modules (for make bench-services)
-#   load-balancer-tests  Kubernetes' e2e.test and the image agnhost, on top of images (for make test-load-balancers)
+#   load-balancer-tests  Kubernetes' e2e.test, the image agnhost and CoreDNS, on top of images (for make test-load-balancers)
 #   etcd-previous  etcd of the minor version before the nodes', on top of images and alone with etcdctl (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)

@@ -39,6 +39,12 @@ record KnownFailures(List<Entry> entries) {
     return new Entry(fields[0].equals("always"), fields[1], fields[2]);
   }
 
+  /** Returns the part of the list that is about these tests. */
+  KnownFailures about(List<Spec> specs) {
+    return new KnownFailures(
+        entries.stream().filter(entry -> specs.stream().anyMatch(entry::explains)).toList());
+  }
+
   /** Returns the result of a test for the console, with the reason of a known failure. */
   String describe(Spec spec) {
     return "%-8s %s".formatted(spec.status(), spec.name())

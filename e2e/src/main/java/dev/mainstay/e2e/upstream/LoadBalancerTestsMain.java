@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Runs Kubernetes' tests for load balancers, and compares the results with {@link KnownFailures}.
@@ -20,12 +21,19 @@ public final class LoadBalancerTestsMain {
 
   private LoadBalancerTestsMain() {}
 
-  /** Exit code 1 if a result is not the expected one. */
+  /**
+   * Exit code 1 if a result is not the expected one.
+   *
+   * @param args optionally a regular expression; then only the tests whose names contain a match
+   *     run
+   */
   public static void main(String[] args) throws IOException {
     try {
       var known =
           KnownFailures.parse(Files.readString(Checkout.root().resolve(KnownFailures.FILE)));
-      judge(run(), known);
+      String only = String.join(" ", args);
+      List<Spec> specs = run(Pattern.compile(only));
+      judge(specs, only.isEmpty() ? known : known.about(specs));
     } catch (LabException e) {
       var _ = Evidence.keep();
       System.err.println("\nThe tests FAILED: " + e.getMessage());
@@ -34,14 +42,16 @@ public final class LoadBalancerTestsMain {
     System.exit(0);
   }
 
-  private static List<Spec> run() throws IOException {
+  private static List<Spec> run(Pattern only) throws IOException {
     KubeadmCluster cluster =
         KubeadmCluster.named("load-balancer-tests")
             .controlPlaneNodes(1)
             .workers(2)
-            .images(List.of(Mainstay.IMAGE, TestClient.AGNHOST))
+            .images(List.of(Mainstay.IMAGE, TestClient.AGNHOST, PodNetwork.DNS_IMAGE))
             .start();
     NextImage.tag(cluster, TestClient.AGNHOST, TestClient.AGNHOST_OF_TESTS);
+    PodNetwork.keepSourceAddresses(cluster);
+    PodNetwork.startDns(cluster);
     Mainstay.install(
         cluster, "addressPools.enabled=true", "addressPools.servicesWithoutClass=true");
     var pools = new Pools(cluster);
@@ -50,13 +60,13 @@ public final class LoadBalancerTestsMain {
 
     TestClient client = TestClient.start(cluster, pools.address(128) + "/27");
     System.out.println(
-        "The tests run for 15 to 20 minutes. Their output and report will be in " + RESULTS);
-    client.run(cluster.kubeconfig());
+        "All tests together take 15 to 20 minutes. The output and report will be in " + RESULTS);
+    client.run(cluster.kubeconfig(), only);
     Path results = Files.createDirectories(Checkout.root().resolve(RESULTS));
     Files.writeString(results.resolve("output.log"), client.log());
     String report = client.report();
     Files.writeString(results.resolve("junit.xml"), report);
-    return Spec.of(report);
+    return Spec.of(report, only);
   }
 
   private static void judge(List<Spec> specs, KnownFailures known) {

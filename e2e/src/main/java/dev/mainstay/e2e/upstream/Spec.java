@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -20,14 +21,17 @@ import org.xml.sax.SAXException;
  * @param status as Ginkgo names it, for example passed, failed, skipped or timedout
  */
 record Spec(String name, String status) {
-  static final String FOCUS = "[Feature:LoadBalancer]";
+  static final String LABEL = "Feature:LoadBalancer";
 
   boolean passed() {
     return status.equals("passed");
   }
 
-  /** Reads the tests with {@link #FOCUS} from a JUnit report, which lists all others as skipped. */
-  static List<Spec> of(String report) {
+  /**
+   * Reads the tests that have {@link #LABEL} and a match of {@code only} in their names from a
+   * JUnit report, which lists all others as skipped.
+   */
+  static List<Spec> of(String report, Pattern only) {
     NodeList cases;
     try {
       cases =
@@ -40,7 +44,8 @@ record Spec(String name, String status) {
     }
     return IntStream.range(0, cases.getLength())
         .mapToObj(i -> (Element) cases.item(i))
-        .filter(test -> test.getAttribute("name").contains(FOCUS))
+        .filter(test -> test.getAttribute("name").contains("[" + LABEL + "]"))
+        .filter(test -> only.matcher(test.getAttribute("name")).find())
         .map(
             test ->
                 new Spec(

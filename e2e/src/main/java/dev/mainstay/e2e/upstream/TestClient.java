@@ -9,6 +9,7 @@ import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.testcontainers.DockerClientFactory;
 
 /**
@@ -37,8 +38,9 @@ record TestClient(KubeadmCluster cluster, LabNode machine) {
       """
       echo 'promoterE2eRegistry: lab.invalid' >/registries.yaml
       KUBE_TEST_REPO_LIST=/registries.yaml ginkgo -v --no-color --silence-skips --procs=10 --timeout="$2" \
-        --focus="\\Q$1" /usr/local/bin/e2e.test -- \
-        --provider=skeleton --kubeconfig=/kubeconfig --report-dir=/report --disable-log-dump >/log 2>&1
+        --label-filter="$1" --focus="$3" /usr/local/bin/e2e.test -- \
+        --provider=skeleton --num-nodes="$4" --kubeconfig=/kubeconfig --report-dir=/report \
+        --disable-log-dump >/log 2>&1
       """;
 
   /**
@@ -83,8 +85,11 @@ record TestClient(KubeadmCluster cluster, LabNode machine) {
     return new TestClient(cluster, machine);
   }
 
-  /** Runs the tests and prints the progress. Failed tests are no error here. */
-  void run(String kubeconfig) {
+  /**
+   * Runs the tests that match {@code only} and prints the progress. Failed tests are no error here.
+   */
+  void run(String kubeconfig, Pattern only) {
+    int workers = cluster.nodes().size() - cluster.controlPlaneNodes().size();
     cluster.write(machine, "/kubeconfig", kubeconfig);
     var tests =
         CompletableFuture.supplyAsync(
@@ -96,8 +101,10 @@ record TestClient(KubeadmCluster cluster, LabNode machine) {
                     "-c",
                     RUN,
                     "run",
-                    Spec.FOCUS,
-                    LIMIT.toMinutes() + "m"),
+                    Spec.LABEL,
+                    LIMIT.toMinutes() + "m",
+                    only.pattern(),
+                    String.valueOf(workers)),
             Thread::startVirtualThread);
     for (long seconds = 1; !tests.isDone(); seconds++) {
       Waiting.sleep(Duration.ofSeconds(1));

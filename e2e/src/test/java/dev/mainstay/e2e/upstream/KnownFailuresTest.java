@@ -6,6 +6,7 @@ import dev.mainstay.e2e.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,25 @@ class KnownFailuresTest {
   }
 
   @Test
+  void narrowedRunIsJudgedOnlyByTheChosenTests() {
+    // Given
+    String report =
+        """
+        <testsuites><testsuite>
+          <testcase name="[Feature:LoadBalancer] a finalizer" status="skipped"/>
+          <testcase name="[Feature:LoadBalancer] affinity" status="failed"/>
+          <testcase name="[Feature:LoadBalancer] ports" status="skipped"/>
+        </testsuite></testsuites>
+        """;
+
+    // When
+    List<Spec> specs = Spec.of(report, Pattern.compile("affinity|ports"));
+
+    // Then
+    assertThat(KNOWN.about(specs).surprises(specs)).containsExactly("Unexpectedly skipped: ports");
+  }
+
+  @Test
   void committedListExplainsAFailureInAReport() throws IOException {
     // Given
     var known = KnownFailures.parse(Files.readString(Checkout.root().resolve(KnownFailures.FILE)));
@@ -66,7 +86,8 @@ class KnownFailuresTest {
         """;
 
     // When
-    List<String> lines = Spec.of(report).stream().map(known::describe).toList();
+    List<String> lines =
+        Spec.of(report, Pattern.compile("")).stream().map(known::describe).toList();
 
     // Then
     assertThat(lines)
