@@ -20,11 +20,14 @@ final class Interfaces {
   /**
    * The pool's addresses that the kernel has, in the form in which keepalived adds them.
    *
-   * @param before the last result. An address that has left the pool counts until it is gone
+   * @param before those that it had or was allowed to take. They count until they are gone
    */
   static Set<IpAddress> held(List<Link> links, List<Duty> duties, Set<IpAddress> before) {
     Set<IpAddress> ours = new HashSet<>(before);
-    duties.forEach(duty -> ours.add(duty.address()));
+    // An address that no Service has was put there by somebody else.
+    duties.stream()
+        .filter(duty -> duty.use().isPresent())
+        .forEach(duty -> ours.add(duty.address()));
     Set<IpAddress> held = new TreeSet<>();
     for (Link link : links) {
       if (!link.loopback() && !link.name().equals(IPVS)) {

@@ -60,7 +60,7 @@ final class PoolAgent {
     this.filter = new PortFilter(host);
     this.keepalived = new PoolKeepalived(host);
     this.problems = new ProblemLog(host::log);
-    this.held = Interfaces.held(host.node().links(), loader.duties(), held);
+    this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.released());
   }
 
   /** The volume of the pool's ConfigMap. */
@@ -86,7 +86,9 @@ final class PoolAgent {
     if (links.isEmpty()) {
       throw new IllegalStateException("the node's interfaces cannot be read");
     }
-    held = Interfaces.held(links, duties, held);
+    Set<IpAddress> before = new HashSet<>(held);
+    before.addAll(tracks.released());
+    held = Interfaces.held(links, duties, before);
     sources.accept(links);
     keepalived.next(!duties.isEmpty(), !held.isEmpty());
 

@@ -63,6 +63,21 @@ class PoolAgentTest {
   }
 
   @Test
+  void unusedAddressThatSomebodyAddedIsReportedAsTheNodesOwn() throws IOException {
+    // Given
+    pool.offer(config(List.of(INSTANCE)).text());
+    pool.run(1000);
+    pool.node.add(HELD, "eth0");
+
+    // When
+    PoolReport report = pool.run(1000);
+
+    // Then
+    assertThat(report.addresses()).isEmpty();
+    assertThat(report.interfaces().getFirst().addresses()).contains(IpPrefix.of(HELD));
+  }
+
+  @Test
   void newInstanceIsPassiveAndReloadsOnce() throws IOException {
     // Given
     pool.begin(USED);

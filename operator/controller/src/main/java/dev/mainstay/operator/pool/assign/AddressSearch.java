@@ -91,7 +91,7 @@ final class AddressSearch {
     return problem(
         PoolReason.ADDRESS_NOT_IN_POOL,
         wish.addresses().contains(address)
-            ? "%s asks for an address that %s. Add %s to spec.addresses there, or ask for another."
+            ? "%s asks for an address that %s. If %s is free, add it to the spec.addresses of a pool; or ask for another."
                 .formatted(wish.asked(), pool, address)
             : "its status has %s from another load balancer, and %s it. Add it to a pool to keep it,"
                     .formatted(address, pool)

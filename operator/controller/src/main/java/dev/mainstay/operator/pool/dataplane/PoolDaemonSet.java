@@ -13,6 +13,7 @@ import dev.mainstay.operator.vrrp.dataplane.VipDaemonSet;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -39,8 +40,11 @@ public final class PoolDaemonSet {
     if (!pool.borrows()) {
       pod.addToContainers(
           VipDaemonSet.keepalived(
-              container("keepalived", slot, settings)
-                  .withCommand("/usr/local/bin/pool-entrypoint.sh")));
+                  container("keepalived", slot, settings)
+                      .withCommand("/usr/local/bin/pool-entrypoint.sh"))
+              // Less than that of an endpoint, which runs checks. A node may have eight pools.
+              .withResources(Operand.resources("50m", "16Mi", "128Mi"))
+              .build());
     }
     ContainerBuilder agent =
         container("agent", slot, settings)
@@ -50,6 +54,10 @@ public final class PoolDaemonSet {
             .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW", "SYS_NICE").build());
     pod.addToContainers(NodeAgent.serving(agent, slot.statusPort()).build());
     List<String> names = nodes.all().stream().map(Node::name).toList();
+    PodSpec placed = Operand.onNodes(pod, Operand.places(null, names), settings.pullSecrets());
+    // With the priority of an endpoint's pods, a pool could take the operator's room on a small
+    // node.
+    placed.setPriorityClassName("system-cluster-critical");
     return Workload.of(
         Operand.daemonSet(
             new ObjectMetaBuilder()
@@ -59,7 +67,7 @@ public final class PoolDaemonSet {
                 .build(),
             Map.of(Labels.POOL, pool.name()),
             Map.of(),
-            Operand.onNodes(pod, Operand.places(null, names), settings.pullSecrets())));
+            placed));
   }
 
   /** {@code application}: value of the label {@link Labels#NAME}. */

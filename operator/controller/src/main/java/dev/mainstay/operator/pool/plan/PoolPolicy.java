@@ -159,7 +159,8 @@ public final class PoolPolicy {
     String remedy =
         pool.borrows()
             ? "Delete one of the two pools."
-            : "Take %s out.".formatted(Problem.some(overlaps.keySet()));
+            : "Take %s out of the pool, or away from there."
+                .formatted(Problem.some(overlaps.keySet()));
     return overlaps.entrySet().stream()
         .findFirst()
         .map(

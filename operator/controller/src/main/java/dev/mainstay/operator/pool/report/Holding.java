@@ -69,7 +69,7 @@ public record Holding(
               PoolReason.SEVERAL_HOLDERS,
               "The nodes %s all have %s, so they do not hear each other. Allow VRRP (protocol 112)"
                       .formatted(String.join(", ", holders), address)
-                  + " between them.");
+                  + " between them. Or, if another program has left it on a node, remove it there.");
     } else if (backups.isEmpty()) {
       line =
           new Line(

@@ -34,8 +34,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
             .filter(line -> line.reason() == PoolReason.SEVERAL_HOLDERS)
             .findFirst()
             .map(line -> problem(PoolReason.SEVERAL_HOLDERS, line.message()));
-    String counts =
-        "%d addresses are in use, and %d are free.".formatted(state.users().size(), state.free());
+    String counts = "Addresses in use: %d. Free: %d.".formatted(state.users().size(), state.free());
     conditions
         .put(ConditionType.STALLED, line(stalled, Truth.TRUE, Truth.FALSE, ""))
         .put(ConditionType.RECONCILING, line(waiting, Truth.TRUE, Truth.FALSE, ""))
@@ -104,9 +103,9 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
           problem(
               heard ? PoolReason.ROLLING : PoolReason.WAITING_FOR_AGENTS,
               unready.stream()
-                  .limit(3)
+                  .limit(2)
                   .map(s -> "node %s: %s".formatted(s.name(), s.problem()))
-                  .collect(Collectors.joining(" "))));
+                  .collect(Collectors.joining("; "))));
     }
     if (state.pool().borrows() && state.offer().usable().isEmpty()) {
       return Optional.of(

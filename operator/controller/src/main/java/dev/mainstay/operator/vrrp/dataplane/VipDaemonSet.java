@@ -1,6 +1,5 @@
 package dev.mainstay.operator.vrrp.dataplane;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 
@@ -13,11 +12,12 @@ public final class VipDaemonSet {
     return NodeAgent.daemonSet(
         settings,
         keepalived(
-            NodeAgent.base(settings, "keepalived", "/usr/local/bin/keepalived-entrypoint.sh")));
+                NodeAgent.base(settings, "keepalived", "/usr/local/bin/keepalived-entrypoint.sh"))
+            .build());
   }
 
   /** Adds what every keepalived needs. */
-  public static Container keepalived(ContainerBuilder container) {
+  public static ContainerBuilder keepalived(ContainerBuilder container) {
     return container
         .addToVolumeMounts(NodeAgent.runMount())
         // keepalived calls setgroups before each check, which needs SETGID although the user stays
@@ -27,7 +27,6 @@ public final class VipDaemonSet {
         // to the pods' requests. This matters for the checks, which have no real-time priority, and
         // for keepalived itself if the kernel refuses that priority. If an advertisement is late by
         // three intervals, the address moves without a reason.
-        .withResources(Operand.resources("200m", "16Mi", "128Mi"))
-        .build();
+        .withResources(Operand.resources("200m", "16Mi", "128Mi"));
   }
 }

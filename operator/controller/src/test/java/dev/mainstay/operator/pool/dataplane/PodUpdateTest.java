@@ -55,6 +55,15 @@ class PodUpdateTest {
   }
 
   @Test
+  void podsDoNotOutrankTheOperator() {
+    // When
+    var pod = workload("lan").daemonSet().getSpec().getTemplate().getSpec();
+
+    // Then
+    assertThat(pod.getPriorityClassName()).isEqualTo("system-cluster-critical");
+  }
+
+  @Test
   void nodeThatJoinsReplacesNoPod() {
     // Given
     Workload before = workload("lan");
