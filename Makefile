@@ -25,7 +25,7 @@ release: ## write image, chart, CRDs and lists into dist/: make release VERSION=
 test: ## everything CI runs: set this machine up, build, unit tests, e2e in a real cluster
 	@bash $(LAB)/parts.sh --quick bash $(LAB)/test.sh
 
-test-load-balancers: ## Kubernetes' own tests for load balancers against an AddressPool; about 20 minutes, and the first time 10 more to build them (ARGS="UDP|from pods" runs those that match)
+test-load-balancers: ## Kubernetes' own tests for load balancers against an AddressPool; about 20 minutes, and the first time 15 more to build them (ARGS="UDP|from pods" runs those that match)
 	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh load-balancer-tests && bash $(LAB)/main.sh dev.mainstay.e2e.upstream.LoadBalancerTestsMain '$(ARGS)'
 
 e2e-all: ## every e2e, in parts of at most 30 minutes; hours, goes on where it was stopped (PART=name runs one of e2e/parts.txt)
