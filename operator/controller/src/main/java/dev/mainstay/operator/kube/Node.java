@@ -3,6 +3,7 @@ package dev.mainstay.operator.kube;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The fields of a Node that the operator uses. A whole Node takes about 50 KiB, mostly names of
  * images, and a cluster may have thousands. This record takes less than 1 KiB.
  *
- * @param internalIp the first InternalIP that is an IPv4 address
+ * @param internalIps the first InternalIP of each family, in the order of the Node
  * @param addresses all addresses, including host names
  * @param cordoned whether the node takes no new pods
  * @param ready whether the condition Ready is True; false if it is Unknown or missing
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record Node(
     String name,
     Map<String, String> labels,
-    Optional<IpAddress> internalIp,
+    List<IpAddress> internalIps,
     List<String> addresses,
     List<IpPrefix> podCidrs,
     boolean cordoned,
@@ -29,8 +30,30 @@ public record Node(
 
   public Node {
     labels = Map.copyOf(labels);
+    internalIps = List.copyOf(internalIps);
     addresses = List.copyOf(addresses);
     podCidrs = List.copyOf(podCidrs);
+  }
+
+  /** A node with at most one InternalIP. */
+  public Node(
+      String name,
+      Map<String, String> labels,
+      Optional<IpAddress> internalIp,
+      List<String> addresses,
+      List<IpPrefix> podCidrs,
+      boolean cordoned,
+      boolean ready) {
+    this(name, labels, internalIp.stream().toList(), addresses, podCidrs, cordoned, ready);
+  }
+
+  /** The address on which Mainstay reaches the node: its IPv4 InternalIP, else the IPv6 one. */
+  public Optional<IpAddress> internalIp() {
+    return preferred(internalIps);
+  }
+
+  public Optional<IpAddress> internalIp(Family family) {
+    return internalIps.stream().filter(address -> address.family() == family).findFirst();
   }
 
   /**
@@ -49,15 +72,18 @@ public record Node(
 
   /** Whether {@code status.addresses} has this address, of any type. */
   public boolean lists(IpAddress address) {
-    return addresses.contains(address.toString());
+    return IpAddress.parseAll(addresses).contains(address);
   }
 
-  /** In a dual-stack cluster the first address may be IPv6, but the nodes are known by IPv4. */
+  /** Of the addresses of a pod's node, the one that {@link #internalIp()} gives. */
   public static Optional<IpAddress> hostAddress(List<String> hostIps, @Nullable String hostIp) {
-    return IpAddress.parseAll(hostIps).stream()
-        .filter(address -> address.family() == Family.IPV4)
-        .findFirst()
+    return preferred(IpAddress.parseAll(hostIps))
         .or(() -> Optional.ofNullable(hostIp).flatMap(IpAddress::parse));
+  }
+
+  /** IPv4 comes first, so that nothing changes when a node gets an IPv6 address too. */
+  private static Optional<IpAddress> preferred(List<IpAddress> addresses) {
+    return addresses.stream().min(Comparator.comparing(IpAddress::family));
   }
 
   /** The value of the well-known zone label; empty if the node has none. */

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,11 +48,7 @@ public final class NodeResource implements HasMetadata {
         new Node(
             metadata.name == null ? "" : metadata.name, // a bookmark event has no name
             shared(metadata.labels),
-            addresses.stream()
-                .filter(a -> a.type.equals("InternalIP"))
-                .flatMap(a -> IpAddress.parse(a.address).stream())
-                .filter(address -> address.family() == Family.IPV4)
-                .findFirst(),
+            internalIps(addresses),
             addresses.stream().map(Address::address).toList(),
             spec == null ? List.of() : IpPrefix.parseAll(orEmpty(spec.podCIDRs)),
             spec != null && spec.unschedulable,
@@ -81,6 +78,15 @@ public final class NodeResource implements HasMetadata {
   /** Does nothing. The client sets v1 on every listed object, and this class always has it. */
   @Override
   public void setApiVersion(String version) {}
+
+  private static List<IpAddress> internalIps(List<Address> addresses) {
+    Map<Family, IpAddress> first = new LinkedHashMap<>();
+    addresses.stream()
+        .filter(a -> a.type.equals("InternalIP"))
+        .flatMap(a -> IpAddress.parse(a.address).stream())
+        .forEach(address -> first.putIfAbsent(address.family(), address));
+    return List.copyOf(first.values());
+  }
 
   /** Thousands of Nodes share a few label values, so each text is kept once. */
   private static Map<String, String> shared(@Nullable Map<String, String> labels) {

@@ -180,7 +180,7 @@ public record Snapshot(
     NodeReport report = sight == null ? null : sight.report();
     return new NodeFacts(
         node.name(),
-        node.internalIp().orElse(null),
+        node.internalIps(),
         node.cordoned(),
         Optional.ofNullable(report).map(Snapshot::agent));
   }

@@ -1,7 +1,9 @@
 package dev.mainstay.operator.vrrp.plan;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -13,13 +15,33 @@ import org.jspecify.annotations.Nullable;
  * Known facts about one selected node.
  *
  * @param name the Node's name, a DNS subdomain
- * @param address the Node's InternalIP (IPv4); null while the Node object names none
+ * @param addresses the Node's first InternalIP of each family; empty while it names none
  * @param cordoned whether its Node is unschedulable, which usually means that it will be drained
  *     soon
  * @param agent the last report of its agent; empty if it has never reported
  */
 public record NodeFacts(
-    String name, @Nullable IpAddress address, boolean cordoned, Optional<AgentFacts> agent) {
+    String name, List<IpAddress> addresses, boolean cordoned, Optional<AgentFacts> agent) {
+
+  public NodeFacts {
+    addresses = List.copyOf(addresses);
+  }
+
+  /** A node with at most one InternalIP. */
+  public NodeFacts(
+      String name, @Nullable IpAddress address, boolean cordoned, Optional<AgentFacts> agent) {
+    this(name, Stream.ofNullable(address).toList(), cordoned, agent);
+  }
+
+  /** The IPv4 InternalIP, else the IPv6 one; null if the Node names none. */
+  public @Nullable IpAddress address() {
+    return addresses.stream().min(Comparator.comparing(IpAddress::family)).orElse(null);
+  }
+
+  public Optional<IpAddress> address(Family family) {
+    return addresses.stream().filter(address -> address.family() == family).findFirst();
+  }
+
   /**
    * Network interfaces and listening TCP ports below 30000, as the node's own kernel gives them.
    */
@@ -34,13 +56,24 @@ public record NodeFacts(
     return agent.stream().flatMap(facts -> facts.interfaces().stream());
   }
 
-  /** {@code addresses}: virtual IPs are among them, as host prefixes. */
-  public record Nic(String name, List<IpPrefix> addresses) {
+  /**
+   * A network interface.
+   *
+   * @param addresses virtual IPs are among them, as host prefixes
+   * @param unstable those of its IPv6 addresses that are temporary, tentative, deprecated or
+   *     duplicates
+   */
+  public record Nic(String name, List<IpPrefix> addresses, List<IpAddress> unstable) {
     /** Names that can be written into a configuration. The kernel also allows other names. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,14}");
 
     public Nic {
       addresses = List.copyOf(addresses);
+      unstable = List.copyOf(unstable);
+    }
+
+    public Nic(String name, List<IpPrefix> addresses) {
+      this(name, addresses, List.of());
     }
 
     /** Whether its name can be written into a configuration. */

@@ -1,10 +1,12 @@
 package dev.mainstay.operator.vrrp.plan;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
  * then not hear each other, and all of them would hold the virtual IP.
  *
  * @param iface name of the interface
- * @param source IPv4 address of the node on that interface
+ * @param source address of the node on that interface, in the family of the virtual IP
  */
 public record Placement(String iface, IpAddress source) {
 
@@ -58,7 +60,7 @@ public record Placement(String iface, IpAddress source) {
     return nics.filter(nic -> nic.prefixOf(address).isPresent())
         .min(
             Comparator.<Nic>comparingInt(nic -> -nic.prefixOf(address).orElse(0))
-                .thenComparing(nic -> !nic.has(node.address())));
+                .thenComparing(nic -> !nic.has(node.address(address.family()).orElse(null))));
   }
 
   /**
@@ -67,16 +69,29 @@ public record Placement(String iface, IpAddress source) {
    */
   private static Optional<IpAddress> source(
       NodeFacts node, Nic nic, IpAddress address, Collection<IpAddress> virtualIps) {
-    IpAddress internal = node.address();
-    if (internal != null && nic.has(internal)) {
-      return Optional.of(internal);
+    List<IpPrefix> own =
+        nic.addresses().stream()
+            .filter(cidr -> cidr.address().family() == address.family())
+            .filter(cidr -> !nic.unstable().contains(cidr.address()))
+            .toList();
+    Optional<IpAddress> internal =
+        node.address(address.family()).filter(nic::has).filter(ip -> !nic.unstable().contains(ip));
+    if (internal.isPresent()) {
+      return internal;
     }
     // Among equal addresses min() returns the first one. The kernel lists the primary address
     // first.
-    return nic.addresses().stream()
-        .filter(cidr -> !cidr.isHost() && cidr.address().family() == address.family())
+    return own.stream()
+        // DHCPv6 gives a node its address without a subnet.
+        .filter(
+            cidr ->
+                address.family() == Family.IPV4
+                    ? !cidr.isHost()
+                    : !cidr.address().inet().isLinkLocalAddress())
         .filter(cidr -> !virtualIps.contains(cidr.address()))
-        .min(Comparator.comparing(cidr -> !cidr.contains(address)))
+        .min(
+            Comparator.<IpPrefix, Boolean>comparing(cidr -> !cidr.contains(address))
+                .thenComparing(IpPrefix::isHost))
         .map(IpPrefix::address);
   }
 }
