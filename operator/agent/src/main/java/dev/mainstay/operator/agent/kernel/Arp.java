@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** ARP on the node's Ethernet interfaces. No call waits. For one thread. Tests have a fake. */
+/**
+ * ARP on the node's Ethernet interfaces, and neighbour discovery for IPv6 addresses. No call waits.
+ * For one thread. Tests have a fake.
+ */
 public interface Arp {
   /**
    * The machine with the hardware address {@code from} tells {@code to} that it has the address.
@@ -13,8 +16,8 @@ public interface Arp {
   record Reply(IpAddress address, String from, String to) {}
 
   /**
-   * Asks who has an IPv4 address. The request has no sender address (RFC 5227, section 2.1.1), so
-   * no neighbour changes its cache. Needs NET_RAW.
+   * Asks who has an address. No neighbour changes its cache entry for that address. For IPv4, the
+   * request has no sender address (RFC 5227, section 2.1.1). Needs NET_RAW.
    *
    * @param mac hardware address of the interface
    */

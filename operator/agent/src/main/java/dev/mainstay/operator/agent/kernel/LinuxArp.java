@@ -1,25 +1,25 @@
 package dev.mainstay.operator.agent.kernel;
 
+import static dev.mainstay.operator.agent.kernel.Nics.MAC;
+
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** ARP through one packet socket. Starting arping each second would cost a process each time. */
+/**
+ * ARP through one packet socket, and neighbour discovery for IPv6 addresses. Starting arping each
+ * second would cost a process each time.
+ */
 public final class LinuxArp implements Arp {
   private static final int AF_PACKET = 17;
   private static final short ETH_P_ARP = 0x0806;
-  private static final Path INTERFACES = Path.of("/sys/class/net");
-  private static final HexFormat MAC = HexFormat.ofDelimiter(":");
   private static final byte[] EVERYBODY = MAC.parseHex("ff:ff:ff:ff:ff:ff");
 
   /** Ethernet, IPv4, and the lengths of their addresses. */
@@ -39,10 +39,15 @@ public final class LinuxArp implements Arp {
   /** More than the socket's buffer holds. In a broadcast storm the reading would never end. */
   private static final int MOST_FRAMES = 1024;
 
+  private final NeighbourDiscovery ipv6 = new NeighbourDiscovery();
   private @Nullable NativeSocket socket;
 
   @Override
   public void probe(String nic, String mac, IpAddress address) throws IOException {
+    if (address.family() == Family.IPV6) {
+      ipv6.solicit(nic, address);
+      return;
+    }
     if (socket == null) {
       socket = new NativeSocket(AF_PACKET, networkOrder(ETH_P_ARP));
     }
@@ -53,14 +58,13 @@ public final class LinuxArp implements Arp {
     socket.send(frame.array(), sockaddr(nic));
   }
 
-  /** A struct sockaddr_ll. The index is read each time, because an interface may be made again. */
+  /** A struct sockaddr_ll. */
   private static byte[] sockaddr(String nic) throws IOException {
-    int index = Integer.parseInt(attribute(INTERFACES.resolve(nic), "ifindex"));
     return ByteBuffer.allocate(20)
         .order(ByteOrder.nativeOrder())
         .putShort((short) AF_PACKET)
         .putShort((short) networkOrder(ETH_P_ARP))
-        .putInt(index)
+        .putInt(Nics.index(nic))
         .array();
   }
 
@@ -71,7 +75,7 @@ public final class LinuxArp implements Arp {
 
   @Override
   public List<Reply> replies() {
-    List<Reply> replies = new ArrayList<>();
+    List<Reply> replies = new ArrayList<>(ipv6.replies());
     try {
       for (int i = 0; socket != null && i < MOST_FRAMES; i++) {
         ByteBuffer frame = socket.receive().order(ByteOrder.BIG_ENDIAN);
@@ -96,20 +100,6 @@ public final class LinuxArp implements Arp {
 
   @Override
   public Set<String> ownHardwareAddresses() throws IOException {
-    Set<String> own = new HashSet<>();
-    try (var nics = Files.newDirectoryStream(INTERFACES)) {
-      for (Path nic : nics) {
-        try {
-          own.add(attribute(nic, "address"));
-        } catch (IOException e) {
-          // The interface was removed in the meantime, or the entry is none.
-        }
-      }
-    }
-    return own;
-  }
-
-  private static String attribute(Path nic, String name) throws IOException {
-    return Files.readString(nic.resolve(name)).strip();
+    return Nics.hardwareAddresses();
   }
 }

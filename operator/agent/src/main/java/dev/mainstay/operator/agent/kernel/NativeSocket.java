@@ -37,6 +37,10 @@ final class NativeSocket implements AutoCloseable {
       function("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
   private static final MethodHandle BIND =
       function("bind", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT));
+  private static final MethodHandle SETSOCKOPT =
+      function(
+          "setsockopt",
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT));
   private static final MethodHandle SENDTO =
       function(
           "sendto",
@@ -49,7 +53,7 @@ final class NativeSocket implements AutoCloseable {
 
   private final Arena memory = Arena.ofConfined();
   private final MemorySegment state = memory.allocate(Linker.Option.captureStateLayout());
-  private final MemorySegment buffer = memory.allocate(BUFFER_BYTES);
+  private final MemorySegment buffer = memory.allocate(BUFFER_BYTES, Integer.BYTES);
   private final MemorySegment address = memory.allocate(ADDRESS_BYTES);
   private final int descriptor;
 
@@ -68,6 +72,15 @@ final class NativeSocket implements AutoCloseable {
   void bind(byte[] local) throws IOException {
     copy(local, address);
     call("bind", () -> (int) BIND.invokeExact(state, descriptor, address, local.length));
+  }
+
+  /** Sets an option whose value consists of integers. */
+  void option(int level, int name, int... value) throws IOException {
+    MemorySegment.copy(value, 0, buffer, JAVA_INT, 0, value.length);
+    int length = value.length * Integer.BYTES;
+    call(
+        "setsockopt",
+        () -> (int) SETSOCKOPT.invokeExact(state, descriptor, level, name, buffer, length));
   }
 
   /** {@code to}: a struct sockaddr. */
@@ -121,7 +134,7 @@ final class NativeSocket implements AutoCloseable {
     String meaning =
         switch (errno) {
           case 1 -> "not permitted";
-          case 2, 93 -> "the kernel does not support it";
+          case 2, 93, 97 -> "the kernel does not support it";
           case 11, 105 -> "the kernel's buffers are full";
           case 99 -> "this node does not have the address";
           case 101, 113 -> "no route";

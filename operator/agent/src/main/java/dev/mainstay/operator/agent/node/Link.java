@@ -10,16 +10,34 @@ import org.jspecify.annotations.Nullable;
  * A network interface of the node.
  *
  * @param mac hardware address; null if it has none
+ * @param unstable those of its IPv6 addresses that are temporary, deprecated or tentative
+ * @param tentative those that the kernel does not use, because duplicate address detection has not
+ *     ended, or has failed
  */
 public record Link(
-    String name, boolean up, boolean loopback, @Nullable String mac, List<IpPrefix> addresses) {
+    String name,
+    boolean up,
+    boolean loopback,
+    @Nullable String mac,
+    List<IpPrefix> addresses,
+    List<IpAddress> unstable,
+    List<IpAddress> tentative) {
   public Link {
     addresses = List.copyOf(addresses);
+    unstable = List.copyOf(unstable);
+    tentative = List.copyOf(tentative);
   }
 
-  /** Whether the interface has the address, with whatever prefix length. */
+  /** An interface whose addresses are all stable. */
+  public Link(
+      String name, boolean up, boolean loopback, @Nullable String mac, List<IpPrefix> addresses) {
+    this(name, up, loopback, mac, addresses, List.of(), List.of());
+  }
+
+  /** Whether the interface has the address, with whatever prefix length, and can use it. */
   public boolean has(IpAddress address) {
-    return addresses.stream().anyMatch(own -> own.address().equals(address));
+    return !tentative.contains(address)
+        && addresses.stream().anyMatch(own -> own.address().equals(address));
   }
 
   /** The form in which an interface has a virtual IP that passes from keepalived to kube-vip. */
@@ -45,6 +63,7 @@ public record Link(
   private static Link without(List<IpPrefix> copies, Link link) {
     List<IpPrefix> addresses = new ArrayList<>(link.addresses());
     copies.forEach(addresses::remove);
-    return new Link(link.name(), link.up(), false, link.mac(), addresses);
+    return new Link(
+        link.name(), link.up(), false, link.mac(), addresses, link.unstable(), link.tentative());
   }
 }

@@ -7,6 +7,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +35,9 @@ final class Links {
         }
       }
     }
-    return links;
+    // After the addresses, so that a new one is never seen without its flags.
+    String list = RunFolder.read(Path.of("/proc/net/if_inet6"));
+    return links.stream().map(new Ipv6Flags(list == null ? "" : list)::addTo).toList();
   }
 
   private static List<NetworkInterface> interfaces() {

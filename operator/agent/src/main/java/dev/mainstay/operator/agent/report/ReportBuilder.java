@@ -6,6 +6,7 @@ import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
@@ -95,7 +96,10 @@ public final class ReportBuilder {
         List<IpPrefix> addresses =
             link.addresses().subList(0, Math.min(room, link.addresses().size()));
         room -= addresses.size();
-        nics.add(new Nic(UNUSUAL.matcher(link.name()).replaceAll("?"), link.mac(), addresses));
+        List<IpAddress> unstable =
+            addresses.stream().map(IpPrefix::address).filter(link.unstable()::contains).toList();
+        nics.add(
+            new Nic(UNUSUAL.matcher(link.name()).replaceAll("?"), link.mac(), addresses, unstable));
       }
     }
     return nics.subList(0, Math.min(MOST_INTERFACES, nics.size()));

@@ -156,10 +156,19 @@ public record NodeReport(
    * A network interface that is up, with its addresses.
    *
    * @param mac its hardware address; null if it has none, or from an older agent
+   * @param unstable those of its IPv6 addresses that are temporary, tentative or deprecated, or
+   *     have failed duplicate address detection
    */
-  public record Nic(String name, @Nullable String mac, List<IpPrefix> addresses) {
+  public record Nic(
+      String name, @Nullable String mac, List<IpPrefix> addresses, List<IpAddress> unstable) {
     public Nic {
       addresses = List.copyOf(addresses);
+      unstable = List.copyOf(unstable);
+    }
+
+    /** An interface whose addresses are all stable. */
+    public Nic(String name, @Nullable String mac, List<IpPrefix> addresses) {
+      this(name, mac, addresses, List.of());
     }
 
     /** One odd address on a node must not make its whole report unreadable. */
@@ -167,8 +176,13 @@ public record NodeReport(
     static Nic read(
         @JsonProperty("name") String name,
         @JsonProperty("mac") @Nullable String mac,
-        @JsonProperty("addresses") @Nullable List<String> addresses) {
-      return new Nic(name, mac, IpPrefix.parseAll(addresses == null ? List.of() : addresses));
+        @JsonProperty("addresses") @Nullable List<String> addresses,
+        @JsonProperty("unstable") @Nullable List<String> unstable) {
+      return new Nic(
+          name,
+          mac,
+          IpPrefix.parseAll(addresses == null ? List.of() : addresses),
+          IpAddress.parseAll(unstable == null ? List.of() : unstable));
     }
   }
 

@@ -80,7 +80,8 @@ public final class NodeReportWriter {
           new Json()
               .with("name", nic.name())
               .with("mac", nic.mac())
-              .with("addresses", nic.addresses());
+              .with("addresses", nic.addresses())
+              .with("unstable", nic.unstable().isEmpty() ? null : nic.unstable());
       case NodeReport.Kubelet kubelet -> new Json().with("server", kubelet.server());
       case Map<?, ?> map -> {
         var object = new Json();
