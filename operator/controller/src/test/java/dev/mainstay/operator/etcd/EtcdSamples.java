@@ -32,8 +32,9 @@ public final class EtcdSamples {
 
   /** Until it has started, etcd knows neither its name nor its client URL. */
   public static Member member(long id, String name, String host, boolean learner, boolean started) {
-    List<String> clients = started ? List.of("https://" + host + ":2379") : List.of();
-    List<String> peers = List.of("https://" + host + ":2380");
+    String server = "https://" + (host.contains(":") ? "[" + host + "]" : host);
+    List<String> clients = started ? List.of(server + ":2379") : List.of();
+    List<String> peers = List.of(server + ":2380");
     return new Member(id, started ? name : "", learner, peers, clients);
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.recovery.Shell;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +41,13 @@ final class Etcdctl {
     };
   }
 
-  /** Reaches the stacked member of the node where it runs, as root and without the API. */
-  static Optional<String> onNode(EtcdTargets targets) {
+  /** Reaches a stacked member on its own node, as root and without the API. */
+  static Optional<String> onNode(EtcdTargets targets, Finding member) {
     return switch (targets.layout()) {
-      case KUBEADM -> Optional.of(inContainer("crictl") + local(targets, Shell.KUBEADM_TLS));
-      case RKE2 -> Optional.of(inContainer(RKE2_CRICTL) + local(targets, RKE2_TLS));
-      case K3S -> Optional.of(local(targets, K3S_TLS));
+      case KUBEADM ->
+          Optional.of(inContainer("crictl") + local(targets, member, Shell.KUBEADM_TLS));
+      case RKE2 -> Optional.of(inContainer(RKE2_CRICTL) + local(targets, member, RKE2_TLS));
+      case K3S -> Optional.of(local(targets, member, K3S_TLS));
       case OTHER -> Optional.empty();
     };
   }
@@ -61,7 +63,7 @@ final class Etcdctl {
         .filter(node -> node.name().equals(member.node()))
         .findFirst()
         .map(node -> Shell.word("etcd-" + node.name()))
-        .map(pod -> "kubectl -n kube-system exec " + pod + " -- " + local(targets, tls));
+        .map(pod -> "kubectl -n kube-system exec " + pod + " -- " + local(targets, member, tls));
   }
 
   /** Selects by the label of the static pod, because other pods have containers named etcd, too. */
@@ -70,8 +72,8 @@ final class Etcdctl {
         .formatted(crictl);
   }
 
-  private static String local(EtcdTargets targets, String tls) {
-    return at(List.of("https://127.0.0.1:" + targets.clientPort()), tls);
+  private static String local(EtcdTargets targets, Finding member, String tls) {
+    return at(List.of(Hosts.localUrl(member.member(), targets.nodes(), targets.clientPort())), tls);
   }
 
   private static String at(List<String> urls, String tls) {

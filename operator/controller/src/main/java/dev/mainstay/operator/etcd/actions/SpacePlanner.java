@@ -97,7 +97,7 @@ public final class SpacePlanner {
   private List<Step> steps(List<Finding> members) {
     Optional<String> any =
         targets.stacked()
-            ? Etcdctl.onNode(targets)
+            ? members.stream().findFirst().flatMap(first -> Etcdctl.onNode(targets, first))
             : Optional.of(
                 Etcdctl.external(targets.endpoints().stream().map(URI::toString).toList()));
     String anywhere = targets.stacked() ? "On any node whose member runs, " : "At any member, ";
@@ -138,7 +138,7 @@ public final class SpacePlanner {
             + member.title()
             + ", defragment the member. It answers nothing meanwhile, and needs free disk space for"
             + " a copy of its data. If it is down, go on, and do this when it is back.",
-        targets.stacked() ? Etcdctl.onNode(targets) : Etcdctl.of(targets, member),
+        targets.stacked() ? Etcdctl.onNode(targets, member) : Etcdctl.of(targets, member),
         DEFRAGMENT);
   }
 

@@ -6,6 +6,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,6 +41,23 @@ public final class Hosts {
   /** False for a name. */
   public static boolean isIpv6(String host) {
     return IpAddress.parse(host).filter(ip -> ip.family() == Family.IPV6).isPresent();
+  }
+
+  /**
+   * The URL at which a stacked member answers on its own node. kubeadm, k3s and RKE2 open only the
+   * loopback address of the member's family. If its URLs have only names, the nodes tell that.
+   */
+  public static String localUrl(Member member, List<NodeFact> nodes, int clientPort) {
+    Stream<String> own =
+        Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
+            .flatMap(url -> Urls.host(url).stream());
+    Family family =
+        Stream.concat(own, nodes.stream().map(NodeFact::address))
+            .flatMap(host -> IpAddress.parse(host).stream())
+            .map(IpAddress::family)
+            .findFirst()
+            .orElse(Family.IPV4);
+    return "https://" + (family == Family.IPV4 ? "127.0.0.1:" : "[::1]:") + clientPort;
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.etcd.recovery;
 
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.Hosts;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,14 +56,21 @@ final class KubeadmNode {
   private KubeadmNode() {}
 
   /** The member list needs a quorum. Unlike etcd's health check, it works during an alarm. */
-  static String etcdctl(int clientPort) {
+  static String etcdctl(EtcdTargets targets, List<Peer> peers) {
+    // A step may run on any node. If the members' families differ, etcdctl takes the one that
+    // answers.
+    String endpoints =
+        peers.stream()
+            .map(peer -> Hosts.localUrl(peer.member(), targets.nodes(), targets.clientPort()))
+            .distinct()
+            .collect(Collectors.joining(","));
     return """
     running() { crictl ps -q --label io.kubernetes.pod.namespace=kube-system --name "^($1)\\$"; }
-    ctl() { crictl exec "$(running etcd)" etcdctl --endpoints=https://127.0.0.1:%s \\
+    ctl() { crictl exec "$(running etcd)" etcdctl --endpoints=%s \\
      %s "$@"; }
     works() { ctl member list >/dev/null 2>&1; }
     """
-        .formatted(clientPort, Shell.KUBEADM_TLS);
+        .formatted(Shell.word(endpoints), Shell.KUBEADM_TLS);
   }
 
   /** Refuses unless the manifest is that of one of these members. */

@@ -7,9 +7,11 @@ import static dev.mainstay.operator.etcd.recovery.KubeadmNode.PARKED_MANIFEST;
 import static dev.mainstay.operator.etcd.recovery.KubeadmNode.SET_ASIDE;
 import static dev.mainstay.operator.etcd.recovery.KubeadmNode.START;
 
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps for a stacked etcd that kubeadm has set up. They need no API server, no etcd that
@@ -23,14 +25,15 @@ final class KubeadmRecovery {
   private final List<Peer> others;
   private final String etcdctl;
 
-  private KubeadmRecovery(int clientPort, Peer survivor, List<Peer> others) {
+  private KubeadmRecovery(EtcdTargets targets, Peer survivor, List<Peer> others) {
     this.survivor = survivor;
     this.others = others;
-    this.etcdctl = KubeadmNode.etcdctl(clientPort);
+    this.etcdctl =
+        KubeadmNode.etcdctl(targets, Stream.concat(Stream.of(survivor), others.stream()).toList());
   }
 
-  static List<Step> steps(int clientPort, Peer survivor, List<Peer> others) {
-    var plan = new KubeadmRecovery(clientPort, survivor, others);
+  static List<Step> steps(EtcdTargets targets, Peer survivor, List<Peer> others) {
+    var plan = new KubeadmRecovery(targets, survivor, others);
     List<Step> steps =
         new ArrayList<>(
             List.of(plan.stopOthers(), plan.stop(), plan.restore(), plan.start(), plan.empty()));

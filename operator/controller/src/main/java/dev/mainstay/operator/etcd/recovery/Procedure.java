@@ -37,7 +37,7 @@ final class Procedure {
       return ExternalRecovery.steps(survivor, others);
     }
     return switch (targets.layout()) {
-      case KUBEADM -> KubeadmRecovery.steps(targets.clientPort(), survivor, others);
+      case KUBEADM -> KubeadmRecovery.steps(targets, survivor, others);
       case K3S -> RancherRecovery.K3S.steps(survivor, others);
       case RKE2 -> RancherRecovery.RKE2.steps(survivor, others);
       case OTHER ->

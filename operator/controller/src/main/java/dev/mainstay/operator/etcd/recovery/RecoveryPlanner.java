@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the plan for a lost quorum. It names the member with the newest data. */
 final class RecoveryPlanner {
@@ -69,7 +70,11 @@ final class RecoveryPlanner {
         named.map(p -> Excerpt.cut(p.title(), 253)).orElse(null),
         named.map(p -> number(position(p).term())).orElse(null),
         named.map(p -> number(position(p).committed())).orElse(null),
-        steps.stream().limit(MAX_STEPS).map(RecoveryPlanner::bounded).toList());
+        steps.stream()
+            .flatMap(RecoveryPlanner::split)
+            .limit(MAX_STEPS)
+            .map(RecoveryPlanner::bounded)
+            .toList());
   }
 
   private static Step save(int voters, int pagePort) {
@@ -161,6 +166,15 @@ final class RecoveryPlanner {
       case Participating, ReadFailed, NoLeader, Isolated -> true;
       case Replicating, Unreachable, Unstarted -> false;
     };
+  }
+
+  /** With many long addresses, the commands fit only into a step of their own. */
+  private static Stream<Step> split(Step step) {
+    return step.commands().isEmpty() || step.text().length() + step.commands().length() < MAX_STEP
+        ? Stream.of(step)
+        : Stream.of(
+            Step.of(step.text()),
+            new Step("Run these commands for the step before.", step.commands()));
   }
 
   /** Half of a step's commands would be worse than none. */

@@ -85,6 +85,7 @@ public final class SimulatedRounds {
   public final List<Part> parts = new ArrayList<>();
   public final Set<String> cordoned = new HashSet<>();
   public List<String> errors = List.of();
+  String network = "192.0.2.";
   public int extraNodes;
   public int leader = 1;
   public boolean apiReachable = true;
@@ -257,7 +258,7 @@ public final class SimulatedRounds {
     return members;
   }
 
-  private static String host(int i) {
-    return "192.0.2." + (10 + i);
+  private String host(int i) {
+    return network + (10 + i);
   }
 }

@@ -33,6 +33,20 @@ class SpacePlannerTest {
     assertThat(plan()).isEmpty();
   }
 
+  @Test
+  void commandsForIpv6MembersUseTheirLoopback() {
+    // Given
+    cluster.network = "2001:db8::";
+
+    // When
+    fill();
+
+    // Then
+    assertThat(commands())
+        .isNotEmpty()
+        .allMatch(c -> c.contains("--endpoints='https://[::1]:2379' "));
+  }
+
   @ParameterizedTest
   @CsvSource({"UP, 1", "UP UP UP, 3", "UP UP DOWN, 3", "UP UP UP LEARNER UNSTARTED, 3"})
   void planIsWholeAtOnce(String fates, int defragmented) {

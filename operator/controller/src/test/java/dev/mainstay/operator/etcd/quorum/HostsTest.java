@@ -54,6 +54,26 @@ class HostsTest {
     assertThat(seen.findings().getFirst().node()).isEqualTo(node);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # member,      node,        URL
+          192.0.2.1,     192.0.2.1,   https://127.0.0.1:2379
+          [2001:db8::1], 2001:db8::1, https://[::1]:2379
+          [2001:db8::1], 192.0.2.1,   https://[::1]:2379
+          cp-1.example,  192.0.2.1,   https://127.0.0.1:2379
+          cp-1.example,  2001:db8::1, https://[::1]:2379
+          """)
+  void loopbackHasTheFamilyOfTheMember(String host, String node, String url) {
+    // Given
+    var member = new Member(1, "cp-1", false, List.of("https://" + host + ":2380"), List.of());
+
+    // When, Then
+    assertThat(Hosts.localUrl(member, List.of(new NodeFact("cp-1", node, true)), 2379))
+        .isEqualTo(url);
+  }
+
   private static NodeFact node(String name, String... addresses) {
     return new NodeFact(name, addresses[0], true, "", List.of(addresses), false);
   }

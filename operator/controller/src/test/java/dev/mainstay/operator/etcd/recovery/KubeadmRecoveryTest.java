@@ -37,7 +37,7 @@ class KubeadmRecoveryTest {
           data=$(sed -n 's/.*hostPath: {path: "\\(.*\\)"}.*/\\1/p' manifests/mainstay-restore-*.yaml)
           mkdir -p "$data/restoring/member" && touch "$data/restoring/member/new" && echo restore ;;
         inspect*) echo '"exitCode":' "$(cat exit-code)" ;;
-        exec*) [ -e manifests/etcd.yaml ] && find . -name new | grep -q . ;;
+        exec*) grep -qF "$(cat loopback)" <<<"$*" && [ -e manifests/etcd.yaml ] && find . -name new | grep -q . ;;
       esac
       """;
 
@@ -55,6 +55,7 @@ class KubeadmRecoveryTest {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
     write("exit-code", "0");
+    write("loopback", "https://127.0.0.1:2379");
     write("manifests/kube-apiserver.yaml", "");
     write("disk/member/snap/db", "old");
     manifest(1, "/var/lib/etcd", "/var/lib/etcd", "disk");
@@ -138,6 +139,41 @@ class KubeadmRecoveryTest {
         .contains(
             "    - --initial-cluster=cp-3=https://127.0.36.3:23801,peer0=https://127.0.36.1:23801\n"
                 + "    - --initial-cluster-state=existing\n");
+  }
+
+  @Test
+  void quorumIsNoticedOnTheLoopbackOfIpv6() throws Exception {
+    // Given
+    moveToIpv6(1);
+    write("disk/member/new", "");
+
+    // When, Then
+    assertRefused("etcd has a quorum here");
+  }
+
+  @Test
+  void ipv6NodeStartsEmptyBesideTheSurvivor() throws Exception {
+    // Given
+    manifest(3, "/var/lib/etcd", "/var/lib/etcd", "disk");
+    moveToIpv6(3);
+
+    // When
+    try (var _ = listen(1, PEER_PORT)) {
+      paste();
+    }
+
+    // Then
+    assertThat(node.resolve("manifests/etcd.yaml"))
+        .content()
+        .contains("--initial-cluster=cp-3=https://[::1]:23801,peer0=https://127.0.36.1:23801\n");
+  }
+
+  /** The member is that of the manifest. Loopback has only one IPv6 address. */
+  private void moveToIpv6(int member) throws IOException {
+    replica.machine(member).host = "::1";
+    String manifest = Files.readString(node.resolve("manifests/etcd.yaml"));
+    write("manifests/etcd.yaml", manifest.replace("127.0.36." + member, "[::1]"));
+    write("loopback", "https://[::1]:2379");
   }
 
   private void assertRefused(String why) throws Exception {

@@ -141,7 +141,7 @@ class RecoveryPlannerTest {
     replica.layout = layout;
     for (Replica.Machine machine : replica.machines) {
       machine.node += ".control-plane.frankfurt.prod.example.com";
-      machine.host = "2001:db8:1234:5678::" + machine.id;
+      machine.host = "2001:db8:1234:5678:9abc:def0:1234:567" + machine.id;
     }
 
     // When
