@@ -74,7 +74,10 @@ public record EtcdWatch(
             spec.expectations().minFaultTolerance(),
             external == null
                 ? List.of()
-                : external.endpoints().stream().flatMap(e -> url(e.url()).stream()).toList(),
+                : external.endpoints().stream()
+                    .flatMap(e -> url(e.url()).stream())
+                    .distinct()
+                    .toList(),
             external == null ? Map.of() : zones(external.endpoints()),
             members == null ? 0 : members,
             spec.expectations().requireZoneTolerance(),
@@ -102,7 +105,7 @@ public record EtcdWatch(
     Predicate<Node> kept =
         selector(topology.getSpec(), nodes)
             .or(node -> node.matches(Map.of()))
-            .or(node -> !Collections.disjoint(hosts, node.addresses()));
+            .or(node -> !Collections.disjoint(hosts, hosts(node)));
     return of(topology, nodes.stream().filter(kept).toList());
   }
 
@@ -150,14 +153,16 @@ public record EtcdWatch(
   }
 
   private static Optional<NodeFact> fact(Node node) {
+    List<String> hosts = hosts(node);
     return node.internalIp()
         .map(IpAddress::toString)
-        .or(() -> node.addresses().stream().filter(Hosts::isIpv6).findFirst())
-        .or(() -> node.addresses().stream().findFirst())
-        .map(
-            a ->
-                new NodeFact(
-                    node.name(), a, node.ready(), node.zone(), node.addresses(), node.cordoned()));
+        .or(() -> hosts.stream().filter(Hosts::isIpv6).findFirst())
+        .or(() -> hosts.stream().findFirst())
+        .map(a -> new NodeFact(node.name(), a, node.ready(), node.zone(), hosts, node.cordoned()));
+  }
+
+  private static List<String> hosts(Node node) {
+    return node.addresses().stream().map(Urls::bare).toList();
   }
 
   private static Map<String, String> zones(List<EtcdTopologySpec.Endpoint> endpoints) {
@@ -175,10 +180,8 @@ public record EtcdWatch(
   private static Optional<URI> url(String text) {
     try {
       URI url = URI.create(text);
-      String host = url.getHost();
-      return "https".equals(url.getScheme()) && host != null
-          ? Optional.of(
-              url.getPort() == -1 ? URI.create("https://" + host + ":" + CLIENT_PORT) : url)
+      return "https".equals(url.getScheme()) && url.getHost() != null
+          ? Urls.of("https", Urls.host(url), url.getPort() == -1 ? CLIENT_PORT : url.getPort())
           : Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.empty();

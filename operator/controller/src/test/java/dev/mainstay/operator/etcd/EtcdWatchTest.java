@@ -40,6 +40,26 @@ class EtcdWatchTest {
     assertThat(watch.intervalSeconds()).isEqualTo(2);
   }
 
+  @Test
+  void twoSpellingsOfAnAddressAreOneEndpoint() {
+    // Given
+    EtcdTopology topology =
+        topology(
+            """
+            topology: External
+              external:
+                endpoints: [{url: "https://[2001:DB8:0::2]"}, {url: "https://[2001:db8::2]:2379"}]
+                secretRef: {name: etcd}
+            """);
+
+    // When
+    EtcdWatch watch = EtcdWatch.of(topology, nodes());
+
+    // Then
+    assertThat(watch.targets().endpoints())
+        .containsExactly(URI.create("https://[2001:db8::2]:2379"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       textBlock =

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.client;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -39,7 +40,9 @@ public final class Urls {
     }
   }
 
-  static String bare(String host) {
-    return host.replaceAll("[\\[\\]]", "");
+  /** Hosts are compared as texts, so an address gets its canonical spelling. */
+  public static String bare(String host) {
+    String bare = host.replaceAll("[\\[\\]]", "");
+    return IpAddress.parse(bare).map(IpAddress::toString).orElse(bare);
   }
 }

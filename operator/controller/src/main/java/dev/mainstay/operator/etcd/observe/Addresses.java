@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * <p>The member list alone would not be enough. It may contain only members that are gone, and then
  * no address would ever answer again. The nodes alone would not be enough either, because etcd may
  * listen on another address than the InternalIP. Then the member on this replica's own node tells
- * the list on loopback.
+ * the list on loopback, or any member at the IPv6 address of its dual-stack node.
  */
 final class Addresses {
   private static final int MAX = 32;
@@ -38,7 +38,7 @@ final class Addresses {
     Set<String> elsewhere = answeringElsewhere(targets, known, last);
     Stream<String> nodes =
         targets.nodes().stream().filter(n -> !elsewhere.contains(n.name())).map(NodeFact::address);
-    Stream.concat(nodes, loopback(targets, last).stream())
+    Stream.concat(nodes, fallbacks(targets, last).stream())
         .forEach(
             host ->
                 Urls.of("https", host, targets.clientPort()).ifPresent(u -> put(byHost, host, u)));
@@ -79,16 +79,20 @@ final class Addresses {
   }
 
   /** Asked only while no member of a stacked etcd answers anywhere else. */
-  private static List<String> loopback(EtcdTargets targets, List<Answer> last) {
+  private static List<String> fallbacks(EtcdTargets targets, List<Answer> last) {
     if (targets.nodes().isEmpty()
         || last.isEmpty()
         || last.stream().anyMatch(Addresses::fromNetwork)) {
       return List.of();
     }
-    // If IPv6 comes first, k3s and RKE2 listen on ::1 and not on 127.0.0.1.
-    boolean ipv6 =
-        targets.nodes().stream().flatMap(n -> n.addresses().stream()).anyMatch(Hosts::isIpv6);
-    return ipv6 ? Urls.LOOPBACK : Urls.LOOPBACK.subList(0, 1);
+    // If IPv6 comes first, etcd listens on ::1 and the node's IPv6 address, and on no IPv4 address.
+    List<String> ipv6 =
+        targets.nodes().stream()
+            .flatMap(node -> node.addresses().stream().filter(Hosts::isIpv6).limit(1))
+            .toList();
+    return ipv6.isEmpty()
+        ? Urls.LOOPBACK.subList(0, 1)
+        : Stream.concat(Urls.LOOPBACK.stream(), ipv6.stream()).toList();
   }
 
   private static boolean fromNetwork(Answer answer) {

@@ -27,4 +27,10 @@ class UrlsTest {
     assertThat(url).isEqualTo(Optional.ofNullable(expected));
     assertThat(url.flatMap(Urls::host)).isEqualTo(url.map(_ -> host));
   }
+
+  @ParameterizedTest
+  @CsvSource({"[2001:DB8:0:0::01], 2001:db8::1", "[0:0:0:0:0:0:0:1], ::1", "Etcd-1, Etcd-1"})
+  void addressHasOneSpelling(String written, String host) {
+    assertThat(Urls.host("https://" + written + ":2379")).contains(host);
+  }
 }

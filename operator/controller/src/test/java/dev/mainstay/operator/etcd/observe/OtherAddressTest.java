@@ -63,6 +63,20 @@ class OtherAddressTest {
   }
 
   @Test
+  void ipv6MembersOfDualStackNodesAreFoundWhileTheOwnOneIsDown() {
+    // Given
+    cluster("2001:db8::%d", "2001:db8::%d", "::1");
+    listening.values().removeIf(id -> id == 1);
+
+    // When
+    rounds(5);
+
+    // Then
+    assertThat(view.latest().quorate()).isTrue();
+    assertThat(view.findings()).extracting(Finding::node).containsExactly("cp-1", "cp-2", "cp-3");
+  }
+
+  @Test
   void loopbackIsNotAskedWhileMembersAnswerAtTheirNodes() {
     // Given
     cluster("cp-%d.example", "192.0.2.%d", "127.0.0.1");
