@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,17 @@ final class ApiServers {
     this.port = port;
     this.threads = threads;
     this.json = json;
+  }
+
+  /**
+   * The addresses to try, from those of each node. A server's certificate usually has only the
+   * node's primary address, so the family of the very first address comes first.
+   */
+  static List<IpAddress> inOrder(Collection<List<IpAddress>> nodes) {
+    List<IpAddress> all = nodes.stream().flatMap(List::stream).toList();
+    return all.stream()
+        .sorted(Comparator.comparing(address -> address.family() != all.getFirst().family()))
+        .toList();
   }
 
   /** Returns a client of the first server that is ready. The caller closes it. */

@@ -49,6 +49,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -178,7 +179,7 @@ public final class Main {
     var servers =
         new ApiServers(
             api.get(),
-            () -> List.copyOf(nodeAddresses().values()),
+            () -> ApiServers.inOrder(nodeAddresses().values()),
             this::excludedAddresses,
             settings.apiPort(),
             threads,
@@ -294,17 +295,17 @@ public final class Main {
   }
 
   /** By name, this node first. */
-  private Map<String, IpAddress> nodeAddresses() {
-    Map<String, IpAddress> addresses = new LinkedHashMap<>();
-    addresses.put(settings.node(), settings.hostAddress());
-    targets.endpoints().forEach(endpoint -> endpoint.nodes().forEach(addresses::putIfAbsent));
+  private Map<String, List<IpAddress>> nodeAddresses() {
+    Map<String, List<IpAddress>> addresses = new LinkedHashMap<>();
+    addresses.put(settings.node(), settings.hostAddresses());
+    targets.nodeAddresses().forEach(addresses::putIfAbsent);
     return addresses;
   }
 
   private Set<IpAddress> excludedAddresses() {
-    Map<String, IpAddress> addresses = nodeAddresses();
+    Map<String, List<IpAddress>> addresses = nodeAddresses();
     addresses.keySet().retainAll(etcd.exclusions().current().orElse(ExcludedNodes.NONE).names());
-    return Set.copyOf(addresses.values());
+    return addresses.values().stream().flatMap(List::stream).collect(Collectors.toSet());
   }
 
   /** Waits until the lease is released, so that the next leader need not wait until it expires. */

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace of this pod and of every operand
  * @param node that this pod runs on
  * @param hostAddress of that node; its IPv4 address if it has one
+ * @param hostAddresses of that node, one of each family, beginning with its primary one
  * @param images that the operands may run
  * @param pullSecrets names of the Secrets of that namespace with which the operands' images are
  *     pulled
@@ -42,6 +43,7 @@ public record Settings(
     String namespace,
     String node,
     IpAddress hostAddress,
+    List<IpAddress> hostAddresses,
     DataPlaneImages images,
     List<String> pullSecrets,
     int httpPort,
@@ -73,6 +75,7 @@ public record Settings(
             reader.text("POD_NAMESPACE"),
             reader.text("NODE_NAME"),
             reader.hostAddress(),
+            reader.hostAddresses(),
             new DataPlaneImages(
                 reader.text("MAINSTAY_DATAPLANE_IMAGE"),
                 reader.list("MAINSTAY_DATAPLANE_REPOSITORIES"),
@@ -128,7 +131,6 @@ public record Settings(
       return value;
     }
 
-    /** Values are separated by commas. The list is empty if the variable is not set. */
     IpAddress hostAddress() {
       String first = text("HOST_IP");
       Optional<IpAddress> address = Node.hostAddress(list("HOST_IPS"), first);
@@ -138,6 +140,14 @@ public record Settings(
       return address.orElse(IpAddress.of("0.0.0.0"));
     }
 
+    List<IpAddress> hostAddresses() {
+      return Stream.of("HOST_IP", "HOST_IPS")
+          .flatMap(name -> IpAddress.parseAll(list(name)).stream())
+          .distinct()
+          .toList();
+    }
+
+    /** Values are separated by commas. The list is empty if the variable is not set. */
     List<String> list(String name) {
       return Stream.of(env.getOrDefault(name, "").split(",", -1))
           .map(String::strip)

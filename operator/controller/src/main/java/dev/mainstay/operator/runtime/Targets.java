@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,8 @@ final class Targets {
 
   private final Path file;
   private final ObjectMapper json;
-  private volatile Saved now = new Saved(List.of(), List.of(), StatusToken.NONE, Map.of());
+  private volatile Saved now =
+      new Saved(List.of(), List.of(), StatusToken.NONE, Map.of(), Map.of());
 
   /** What the file contains: {@link #now} without the workers. */
   private Saved onDisk = now;
@@ -60,8 +62,10 @@ final class Targets {
       List<EndpointTargets> endpoints,
       List<EtcdWatch> etcd,
       StatusToken token,
-      Map<String, List<Failover>> histories) {
+      Map<String, List<Failover>> histories,
+      Map<String, List<IpAddress>> internalIps) {
     Saved {
+      internalIps = internalIps == null ? Map.of() : internalIps;
       histories = histories == null ? Map.of() : histories;
       token = token == null ? StatusToken.NONE : token;
     }
@@ -77,6 +81,26 @@ final class Targets {
 
   List<EndpointTargets> endpoints() {
     return now.endpoints();
+  }
+
+  /** The addresses of the endpoints' nodes, by name. A dual-stack node has two. */
+  Map<String, List<IpAddress>> nodeAddresses() {
+    Saved saved = now;
+    Map<String, List<IpAddress>> addresses = new LinkedHashMap<>();
+    for (EndpointTargets endpoint : saved.endpoints()) {
+      endpoint
+          .nodes()
+          .forEach(
+              (name, address) ->
+                  addresses.putIfAbsent(
+                      name,
+                      Stream.concat(
+                              Stream.of(address),
+                              saved.internalIps().getOrDefault(name, List.of()).stream())
+                          .distinct()
+                          .toList()));
+    }
+    return addresses;
   }
 
   /** The moves in the status of an endpoint. The status page shows them also without the API. */
@@ -113,21 +137,27 @@ final class Targets {
                 Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
                     .thenComparing(t -> t.getMetadata().getName()))
             .toList();
+    List<EndpointTargets> endpoints =
+        inventory.endpoints().stream()
+            .sorted(Comparator.comparing(e -> e.getMetadata().getName()))
+            .flatMap(e -> endpoint(e).stream())
+            .toList();
     Saved next =
         new Saved(
-            inventory.endpoints().stream()
-                .sorted(Comparator.comparing(e -> e.getMetadata().getName()))
-                .flatMap(e -> endpoint(e).stream())
-                .toList(),
+            endpoints,
             topologies.stream().map(t -> EtcdWatch.of(t, nodes)).toList(),
             // If the Secret was deleted, the leader creates a new one within a minute. Until then
             // the nodes accept the old token.
             inventory.token().orElse(now.token()),
             inventory.endpoints().stream()
-                .collect(Collectors.toMap(e -> e.getMetadata().getName(), Targets::history)));
+                .collect(Collectors.toMap(e -> e.getMetadata().getName(), Targets::history)),
+            nodes.stream()
+                .filter(
+                    node -> endpoints.stream().anyMatch(e -> e.nodes().containsKey(node.name())))
+                .collect(Collectors.toMap(Node::name, Node::internalIps)));
     now = next;
     List<EtcdWatch> few = topologies.stream().map(t -> EtcdWatch.withoutWorkers(t, nodes)).toList();
-    var kept = new Saved(next.endpoints(), few, next.token(), next.histories());
+    var kept = new Saved(next.endpoints(), few, next.token(), next.histories(), next.internalIps());
     if (!kept.equals(onDisk)) {
       onDisk = kept;
       save(kept);

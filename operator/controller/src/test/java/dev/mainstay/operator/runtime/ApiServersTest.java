@@ -29,6 +29,20 @@ class ApiServersTest {
         .contains("127.0.0.1");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # OWN NODE,        OTHER NODE,        ORDER
+          192.0.2.2,         192.0.2.1,         192.0.2.2 192.0.2.1
+          192.0.2.2 fd00::2, 192.0.2.1 fd00::1, 192.0.2.2 192.0.2.1 fd00::2 fd00::1
+          fd00::2 192.0.2.2, 192.0.2.1 fd00::1, fd00::2 fd00::1 192.0.2.2 192.0.2.1
+          """)
+  void primaryFamilyIsTriedFirst(String own, String other, String order) {
+    assertThat(ApiServers.inOrder(List.of(ips(own.split(" ", -1)), ips(other.split(" ", -1)))))
+        .isEqualTo(ips(order.split(" ", -1)));
+  }
+
   /** The Service leads to the stand-in, and may lead to any server. */
   @ParameterizedTest(name = "without {0}")
   @CsvSource(

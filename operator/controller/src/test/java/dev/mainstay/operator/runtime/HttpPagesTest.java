@@ -48,6 +48,12 @@ class HttpPagesTest {
   }
 
   @Test
+  void localClientNeedsNoTokenOverIpv6() throws Exception {
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    assertThat(code("[::1]", "/status", null)).isEqualTo(200);
+  }
+
+  @Test
   void remoteClientNeedsTokenExceptForHealthChecks() throws Exception {
     // Given
     String host = remoteHost();

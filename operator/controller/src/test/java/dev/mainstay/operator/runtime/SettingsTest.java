@@ -50,6 +50,10 @@ class SettingsTest {
 
     // Then
     assertThat(Settings.from(env).hostAddress()).isEqualTo(expected);
+    assertThat(Settings.from(env).hostAddresses())
+        .startsWith(IpAddress.of(first))
+        .contains(expected)
+        .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
