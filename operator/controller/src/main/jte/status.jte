@@ -20,7 +20,7 @@
   .node { border: 2px solid var(--line); border-radius: .5rem; padding: .75rem 1rem; }
   .node.holder { border-color: var(--good); }
   .node h3 { margin: 0; font-size: 1.05rem; }
-  .vip { display: inline-block; background: var(--good); color: Canvas; border-radius: 1rem; padding: 0 .6rem; }
+  .vip { display: inline-block; background: var(--good); color: Canvas; border-radius: 1rem; padding: 0 .6rem; overflow-wrap: anywhere; }
   dl { display: grid; grid-template-columns: max-content 1fr; gap: 0 .75rem; margin: .5rem 0 0; }
   dd { margin: 0; overflow-wrap: anywhere; }
   .good { color: var(--good); }
