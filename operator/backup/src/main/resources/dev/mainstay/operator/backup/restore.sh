@@ -762,7 +762,7 @@ command_now() {
 
 # A name must resolve, or a mistyped one would be waited for.
 exists() {
-  is_host "$1" && { [[ $1 =~ ^[0-9.]+$|: ]] || timeout 10 getent hosts "$1" >/dev/null; }
+  is_host "$1" && { [[ $1 =~ ^[0-9.]+$|:.*: ]] || timeout 10 getent hosts "$1" >/dev/null; }
 }
 
 # Sets $first to the client URL. All members are expected to use the same client port.
@@ -770,7 +770,9 @@ find_first() {
   local host
   host=$(known_members "$(newest_backup)" |
     name=$1 awk '$1 == ENVIRON["name"] && !found++ { print $2 }')
-  host=${host:-${1//[][]/}}
+  # Brackets go only if nothing follows them: without them, a port would become part of the address.
+  if [[ -z $host && $1 == \[*\] ]]; then host=${1//[][]/}; fi
+  host=${host:-$1}
   exists "$host" || fail "\"$1\" is neither a known member nor an address." \
     "The known members are: $(known_members "$(newest_backup)" | awk '!seen[$1]++ { printf "%s ", $1 }')" \
     "Give the address of the node on which \"restore now\" ran, without a port."

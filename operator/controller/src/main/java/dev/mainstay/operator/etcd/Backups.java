@@ -20,6 +20,7 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.Excerpt;
@@ -214,8 +215,13 @@ public record Backups(
                     + " runs in another way, name an image of it in the chart's value backup.image.")
                 .formatted(task.node()));
       }
+      boolean ipv6Only =
+          nodes.get().stream()
+              .filter(node -> node.name().equals(task.node()))
+              .flatMap(node -> node.internalIp().stream())
+              .anyMatch(address -> address.family() == Family.IPV6);
       Pod pod =
-          new BackupPod(allowed, pullSecrets, json)
+          new BackupPod(allowed, pullSecrets, json, ipv6Only)
               .of(topology.getMetadata(), topology.getSpec(), task, image);
       return pods.create(pod).map(why -> "the API server has refused the pod: " + why);
     }

@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,6 +31,7 @@ final class BackedUpCluster implements EventRecorder {
   @Nullable String request;
   @Nullable EtcdTopologyStatus stored;
   Layout layout = Layout.KUBEADM;
+  List<Node> nodes = List.of();
   boolean kubeletWorks = true;
 
   /** Whether the operator is killed before it writes the status, or right after that. */
@@ -64,7 +66,7 @@ final class BackedUpCluster implements EventRecorder {
             settings,
             List.of(),
             pods,
-            List::of,
+            () -> nodes,
             () -> layout,
             this,
             new ObjectMapper(),

@@ -6,13 +6,19 @@ import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When and where backups are taken. */
 class BackupScheduleTest {
@@ -33,6 +39,33 @@ class BackupScheduleTest {
     assertThat(cluster.condition("BackupCurrent")).startsWith("True Succeeded");
     assertThat(cluster.condition("BackupRestorable")).startsWith("True Proven").contains("1100 ms");
     assertThat(cluster.status().comparison().agreedTime()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"192.0.2.2, false", "2001:db8::2 192.0.2.2, false", "2001:db8::2, true"})
+  void onlyANodeWithoutIpv4ChangesTheOrderOfAddresses(String addresses, boolean changed) {
+    // Given
+    List<String> texts = List.of(addresses.split(" ", -1));
+    cluster.nodes =
+        List.of(
+            new Node("cp-2", Map.of(), IpAddress.parseAll(texts), texts, List.of(), false, true));
+
+    // When
+    cluster.minutes(1);
+
+    // Then
+    String options =
+        cluster
+            .pods
+            .created
+            .getFirst()
+            .getSpec()
+            .getContainers()
+            .getFirst()
+            .getEnv()
+            .getFirst()
+            .getValue();
+    assertThat(options.endsWith("preferIPv6Addresses=system")).as(options).isEqualTo(changed);
   }
 
   @Test

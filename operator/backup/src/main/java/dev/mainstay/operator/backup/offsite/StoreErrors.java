@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.offsite;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Objects;
@@ -28,6 +29,10 @@ final class StoreErrors {
     }
     if (has(e, UnknownHostException.class)) {
       return "the host name is unknown. Check the key endpoint of the Secret, and DNS.";
+    }
+    if (lacksFamily(e)) {
+      return "the node has no route to the store's address. Check the key endpoint of the Secret,"
+          + " and that the store has an address of the nodes' family, IPv4 or IPv6.";
     }
     if (has(e, ConnectException.class) || has(e, NoRouteToHostException.class)) {
       return "there is no connection. Check the key endpoint of the Secret, and that the store"
@@ -81,9 +86,19 @@ final class StoreErrors {
         };
   }
 
+  /** The JDK has no class for a missing route, nor for a kernel without IPv6. */
+  private static boolean lacksFamily(Throwable e) {
+    return causes(e)
+        .filter(SocketException.class::isInstance)
+        .map(cause -> String.valueOf(cause.getMessage()))
+        .anyMatch(text -> text.matches("(Network is unreachable|Protocol family unavailable).*"));
+  }
+
   private static boolean has(Throwable e, Class<? extends Throwable> type) {
-    return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
-        .limit(20)
-        .anyMatch(type::isInstance);
+    return causes(e).anyMatch(type::isInstance);
+  }
+
+  private static Stream<Throwable> causes(Throwable e) {
+    return Stream.iterate(e, Objects::nonNull, Throwable::getCause).limit(20);
   }
 }

@@ -69,7 +69,9 @@ record StoreSettings(
   }
 
   private static URI endpoint(String text) throws BackupException {
-    var remedy = "Give a URL such as https://s3.example.com, without a user, password or query.";
+    var remedy =
+        "Give a URL such as https://s3.example.com, without a user, password or query."
+            + " Put an IPv6 address in brackets.";
     try {
       var uri = new URI(text.replaceFirst("/+$", ""));
       if (!("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))

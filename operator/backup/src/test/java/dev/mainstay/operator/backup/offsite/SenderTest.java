@@ -2,11 +2,15 @@ package dev.mainstay.operator.backup.offsite;
 
 import static dev.mainstay.operator.protocol.backup.BackupFailure.Cause.OFFSITE_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.backup.SendResult;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,7 +54,7 @@ class SenderTest {
   @Test
   void ageOpensEveryObjectThatWasSentWithTls() throws Exception {
     // Given
-    useTls();
+    useTls("127.0.0.1");
     node.secret("ca.crt", Files.readString(folder.resolve("tls/tls.crt")));
     node.secret("recipients", node.newKey("key"));
     var backup = node.sealNewBackup(now, 100_000);
@@ -67,10 +71,24 @@ class SenderTest {
     assertThat(unpacked).contains(backup + ".db", "restore", "pki/ca.key");
   }
 
+  @ParameterizedTest
+  @CsvSource({"[::1]", "[0:0::0001]"})
+  void storeMayHaveAnIpv6Address(String host) throws Exception {
+    // Given
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    useTls("::1");
+    node.secret("endpoint", server.endpoint.replace("[::1]", host));
+    node.secret("ca.crt", Files.readString(folder.resolve("tls/tls.crt")));
+    var backup = node.sealNewBackup(now, 100);
+
+    // When, Then
+    assertStored(node.send(), backup);
+  }
+
   @Test
   void certificateOfAnotherCaIsRefused() throws Exception {
     // Given
-    useTls();
+    useTls("127.0.0.1");
     node.secret("ca.crt", Files.readString(Versitygw.newCertificate(folder.resolve("other"))));
     node.sealNewBackup(now, 100);
 
@@ -175,9 +193,9 @@ class SenderTest {
         .doesNotContain("secret-key", NodeFixture.ACCESS_KEY);
   }
 
-  private void useTls() throws Exception {
+  private void useTls(String address) throws Exception {
     server.close();
-    use(Versitygw.startWithTls(folder.resolve("tls")));
+    use(Versitygw.startWithTls(folder.resolve("tls"), IpAddress.of(address)));
   }
 
   private void use(Versitygw started) throws IOException {

@@ -29,6 +29,7 @@ class StoreSettingsTest {
     "endpoint, '', has no key endpoint",
     "endpoint, HUSH, endpoint of the off-site Secret is not valid",
     "endpoint, http://ann:HUSH@127.0.0.1:1, endpoint of the off-site Secret is not valid",
+    "endpoint, https://2001:db8::9:9000, IPv6 address in brackets",
     "bucket, a/HUSH, only the bucket's name",
     "region, HUSH HUSH, us-east-1",
     "prefix, a/../HUSH, without . or ..",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,12 +23,13 @@ final class Versitygw implements AutoCloseable {
   final String endpoint;
   private final Process process;
 
-  private Versitygw(Path folder, String scheme, String... options) throws IOException {
+  private Versitygw(Path folder, String scheme, IpAddress address, String... options)
+      throws IOException {
     var program = LabPrograms.path("versitygw").toString();
     data = Files.createDirectories(folder.resolve("data"));
     int port = freePort();
-    endpoint = scheme + "://127.0.0.1:" + port;
-    var command = new ArrayList<>(List.of(program, "--port", "127.0.0.1:" + port));
+    endpoint = scheme + "://" + address.withPort(port);
+    var command = new ArrayList<>(List.of(program, "--port", address.withPort(port)));
     command.addAll(List.of("--access", NodeFixture.ACCESS_KEY, "--secret", NodeFixture.SECRET_KEY));
     command.addAll(List.of(options));
     command.addAll(List.of("posix", data.toString()));
@@ -39,7 +41,7 @@ final class Versitygw implements AutoCloseable {
           .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()
           .failFast(() -> assertThat(process.isAlive()).as(Files.readString(log)).isTrue())
-          .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+          .untilAsserted(() -> new Socket(address.inet(), port).close());
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -47,17 +49,17 @@ final class Versitygw implements AutoCloseable {
   }
 
   static Versitygw start(Path folder) throws IOException {
-    return new Versitygw(folder, "http");
+    return new Versitygw(folder, "http", IpAddress.of("127.0.0.1"));
   }
 
   /** The certificate is in the file tls.crt of {@code folder}. */
-  static Versitygw startWithTls(Path folder) throws Exception {
+  static Versitygw startWithTls(Path folder, IpAddress address) throws Exception {
     var certificate = newCertificate(folder).toString();
     var key = folder.resolve("tls.key").toString();
-    return new Versitygw(folder, "https", "--cert", certificate, "--key", key);
+    return new Versitygw(folder, "https", address, "--cert", certificate, "--key", key);
   }
 
-  /** Writes the self-signed tls.crt for 127.0.0.1, and tls.key. */
+  /** Writes the self-signed tls.crt for 127.0.0.1 and ::1, and tls.key. */
   static Path newCertificate(Path folder) throws Exception {
     var file = Files.createDirectories(folder).resolve("tls.p12");
     var password = "password";
@@ -72,7 +74,7 @@ final class Versitygw implements AutoCloseable {
         "-dname",
         "CN=store",
         "-ext",
-        "san=ip:127.0.0.1",
+        "san=ip:127.0.0.1,ip:::1",
         "-keystore",
         file.toString(),
         "-storepass",

@@ -25,6 +25,9 @@ import javax.net.ssl.SSLContext;
 final class Cluster implements AutoCloseable {
   static final String BACKUP = "etcd-20261227T091500Z-cp-1";
 
+  /** Makes an IPv6 literal of an IPv4 address. Loopback has only one real IPv6 address. */
+  static final String MAPPED = "::ffff:";
+
   /** One certificate serves as CA, server, peer and client. */
   private static final String CERTIFICATE =
       """
@@ -42,7 +45,7 @@ final class Cluster implements AutoCloseable {
   Cluster(Path folder, List<String> addresses) throws Exception {
     pki = Files.createDirectories(folder.resolve("pki"));
     // Connections between loopback addresses come from 127.0.0.1, and etcd checks that address.
-    var names = "IP:127.0.0.1,IP:" + String.join(",IP:", addresses);
+    var names = "IP:127.0.0.1,IP:" + String.join(",IP:", addresses).replace(MAPPED, "");
     var openssl = new ProcessBuilder("bash", "-c", CERTIFICATE, "certificate", names);
     Result.of(openssl.directory(pki.toFile()), "").succeeded();
     for (var address : addresses) {
@@ -56,8 +59,12 @@ final class Cluster implements AutoCloseable {
 
   /** The script finds processes by address, so each cluster gets addresses of its own. */
   static Cluster of(Path folder, int size) throws Exception {
+    return of(folder, size, "");
+  }
+
+  static Cluster of(Path folder, int size, String prefix) throws Exception {
     var random = ThreadLocalRandom.current();
-    var network = "127." + random.nextInt(1, 255) + "." + random.nextInt(256) + ".";
+    var network = prefix + "127." + random.nextInt(1, 255) + "." + random.nextInt(256) + ".";
     return new Cluster(folder, IntStream.rangeClosed(1, size).mapToObj(i -> network + i).toList());
   }
 

@@ -172,6 +172,8 @@ class RestoreChecksTest {
     assertRefused("is this node", "rejoin", "cp-1");
     assertRefused("neither a known member nor an address", "rejoin", "a b");
     assertRefused("The known members are: cp-1", "rejoin", "cp..1");
+    assertRefused("without a port", "rejoin", "[::1]:2379");
+    assertRefused("without a port", "rejoin", "127.0.0.1:2379");
     assertRefused("no old data", "undo", "20200101T000000Z");
   }
 

@@ -10,13 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoreTest {
   @TempDir Path folder;
 
-  @Test
-  void threeNodesComeBackAfterAllLostTheirData() throws Exception {
-    try (var cluster = Cluster.of(folder, 3)) {
+  @ParameterizedTest
+  @ValueSource(strings = {"", Cluster.MAPPED})
+  void threeNodesComeBackAfterAllLostTheirData(String prefix) throws Exception {
+    assumeTrue(prefix.isEmpty() || hasIpv6(), "no IPv6");
+    try (var cluster = Cluster.of(folder, 3, prefix)) {
       // Given
       cluster.startWithBackup();
       var first = cluster.node(1);
@@ -88,7 +92,7 @@ class RestoreTest {
 
   @Test
   void restoresOnAnIpv6Address() throws Exception {
-    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    assumeTrue(hasIpv6(), "no IPv6");
     try (var cluster = new Cluster(folder, List.of("::1"))) {
       // Given
       cluster.startWithBackup();
@@ -144,5 +148,9 @@ class RestoreTest {
       assertThat(output).contains("restore undo", "member remove");
       assertThat(node.files()).isEqualTo(files);
     }
+  }
+
+  private static boolean hasIpv6() throws Exception {
+    return NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null;
   }
 }

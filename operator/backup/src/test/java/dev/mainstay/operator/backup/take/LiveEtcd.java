@@ -10,8 +10,8 @@ import dev.mainstay.operator.backup.etcd.KeyText;
 import dev.mainstay.operator.backup.etcd.Programs;
 import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,13 +28,17 @@ final class LiveEtcd implements AutoCloseable {
   private final Programs programs;
 
   LiveEtcd(Path folder, int size) throws IOException {
+    this(folder, size, IpAddress.of("127.0.0.1"));
+  }
+
+  LiveEtcd(Path folder, int size, IpAddress address) throws IOException {
     var etcd = LabPrograms.path("etcd");
     programs =
         new Programs(LabPrograms.path("etcdctl").getParent(), Files.createDirectories(folder));
     var sockets = new ArrayList<ServerSocket>();
     for (int i = 0; i < size; i++) {
-      urls.add(reserveUrl(sockets));
-      peers.add(new BackupOrder.Peer("m" + i, reserveUrl(sockets)));
+      urls.add(reserveUrl(address, sockets));
+      peers.add(new BackupOrder.Peer("m" + i, reserveUrl(address, sockets)));
     }
     for (var socket : sockets) {
       socket.close();
@@ -107,8 +111,9 @@ final class LiveEtcd implements AutoCloseable {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
-  private static String reserveUrl(List<ServerSocket> sockets) throws IOException {
-    sockets.add(new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1")));
-    return "http://127.0.0.1:" + sockets.getLast().getLocalPort();
+  private static String reserveUrl(IpAddress address, List<ServerSocket> sockets)
+      throws IOException {
+    sockets.add(new ServerSocket(0, 1, address.inet()));
+    return "http://" + address.withPort(sockets.getLast().getLocalPort());
   }
 }

@@ -1,14 +1,18 @@
 package dev.mainstay.operator.backup.take;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.etcd.Programs;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.TakeResult;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -72,6 +76,22 @@ class TakeTest {
         .containsOnly("rw-------");
     assertThat(node.scratch).isEmptyDirectory();
     assertThat(ProcessHandle.current().descendants().filter(TakeTest::isThrowAway)).isEmpty();
+  }
+
+  @Test
+  void provesABackupOfAMemberOnIpv6() throws Exception {
+    // Given
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    etcd = new LiveEtcd(folder.resolve("etcd"), 1, IpAddress.of("::1"));
+    etcd.ready().put(List.of("/a", "/b"), "value");
+
+    // When
+    var result = node.take(FakeNode.order(etcd));
+
+    // Then
+    assertThat(result.failure()).isNull();
+    assertThat(result.newest().keysCompared()).isEqualTo(2);
+    assertThat(node.backups.resolve("cluster.info")).content().contains("m0=http://[::1]:");
   }
 
   @Test

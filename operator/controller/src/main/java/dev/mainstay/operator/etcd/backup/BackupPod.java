@@ -31,8 +31,11 @@ import java.util.Map;
  *
  * <p>It uses the host's network like the operator, so it reaches what the operator has reached. The
  * throw-away etcd listens on no port.
+ *
+ * @param ipv6Only whether the pod's node has no IPv4 address
  */
-public record BackupPod(BackupSettings settings, List<String> pullSecrets, ObjectMapper json) {
+public record BackupPod(
+    BackupSettings settings, List<String> pullSecrets, ObjectMapper json, boolean ipv6Only) {
   static final String TASK = "mainstay.dev/task";
   static final String TAKE = "take";
   static final String SEND = "send";
@@ -41,6 +44,9 @@ public record BackupPod(BackupSettings settings, List<String> pullSecrets, Objec
   private static final long MIB = 1 << 20;
   private static final String COPY = "mainstay-copy-programs";
   private static final String CERTIFICATES = "/certificates";
+
+  /** The JDK connects only to the first address of a name, and by default that is an IPv4 one. */
+  private static final String SYSTEM_ORDER = " -Djava.net.preferIPv6Addresses=system";
 
   /** The name is fixed, so that two leaders cannot start two pods. */
   public static String name(ObjectMeta topology) {
@@ -194,7 +200,9 @@ public record BackupPod(BackupSettings settings, List<String> pullSecrets, Objec
             name)
         .withEnv(
             // In place of the operator's options: encryption is a hundred times slower without C2.
-            Operand.env("JDK_JAVA_OPTIONS", "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData"),
+            Operand.env(
+                "JDK_JAVA_OPTIONS",
+                "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData" + (ipv6Only ? SYSTEM_ORDER : "")),
             // The kubelet would replace $(NAME) in the name of a member.
             Operand.env(PodLayout.ORDER, text(task.order()).replace("$", "$$")));
   }
