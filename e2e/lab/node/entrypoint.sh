@@ -30,7 +30,7 @@ if [[ -e /sys/fs/cgroup/cpu/cpu.rt_runtime_us ]]; then
   sysctl -qw kernel.sched_rt_runtime_us=-1 || log "no real-time scheduling for keepalived"
 fi
 
-sysctl -qw net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1 2>/dev/null || true
+sysctl -qw net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-ip{,6}tables=1 2>/dev/null || true
 # A cut network is a rule in the node's own kernel tables; a new start comes with new tables.
 lab-network
 
@@ -50,13 +50,14 @@ log "ready"
 
 while true; do
   if [[ -s /var/lib/kubelet/config.yaml && ! -e /run/kubelet.stopped ]]; then
-    KUBELET_KUBEADM_ARGS=""
+    KUBELET_KUBEADM_ARGS="" KUBELET_EXTRA_ARGS=""
     [[ ! -e /var/lib/kubelet/kubeadm-flags.env ]] || . /var/lib/kubelet/kubeadm-flags.env
+    [[ ! -e /etc/default/kubelet ]] || . /etc/default/kubelet
     log "kubelet starts"
     # shellcheck disable=SC2086
     kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf \
       --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml \
-      $KUBELET_KUBEADM_ARGS >>/var/log/kubelet.log 2>&1 || log "kubelet ended with status $?"
+      $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS >>/var/log/kubelet.log 2>&1 || log "kubelet ended with status $?"
   fi
   sleep 0.5
 done

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.e2e.lab.ClusterBuilder;
 import dev.mainstay.e2e.lab.ExecResult;
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.Faults;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
@@ -19,6 +20,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mainstay in a lab cluster. It is installed with the chart and used with kubectl, as an
@@ -45,8 +49,12 @@ public final class Mainstay {
 
   private final KubeadmCluster cluster;
 
-  private Mainstay(KubeadmCluster cluster) {
+  /** The family that {@link #in} has chosen. */
+  private final @Nullable Family family;
+
+  private Mainstay(KubeadmCluster cluster, @Nullable Family family) {
     this.cluster = cluster;
+    this.family = family;
   }
 
   /** Describes a cluster of three control-plane nodes that have Mainstay's image. */
@@ -56,7 +64,12 @@ public final class Mainstay {
 
   /** Starts a cluster of three nodes, installs the chart and applies both samples. */
   public static Mainstay start(String name) {
-    Mainstay mainstay = install(threeNodes(name).start());
+    return start(threeNodes(name));
+  }
+
+  /** Starts this cluster, installs the chart and applies both samples. */
+  public static Mainstay start(ClusterBuilder cluster) {
+    Mainstay mainstay = install(cluster.start());
     mainstay.applySamples();
     return mainstay;
   }
@@ -82,7 +95,7 @@ public final class Mainstay {
 
   /** For a cluster in which Mainstay was installed without Helm. */
   public static Mainstay installed(KubeadmCluster cluster) {
-    var mainstay = new Mainstay(cluster);
+    var mainstay = new Mainstay(cluster, null);
     // Helm does not wait for all replicas: it accepts as many missing ones as the DaemonSet allows.
     mainstay.replicas().awaitRolledOut();
     return mainstay;
@@ -109,13 +122,25 @@ public final class Mainstay {
     return new OperatorReplicas(cluster);
   }
 
-  public String virtualIp() {
-    return cluster.virtualIp(0);
+  /**
+   * Returns the same installation. Its {@link #virtualIp}, {@link #holder} and {@link
+   * #kernelHolders} are about the virtual IP of this family.
+   */
+  public Mainstay in(Family chosen) {
+    return new Mainstay(cluster, chosen);
   }
 
-  /** Returns the sample with a free address of this cluster. */
+  public String virtualIp() {
+    return family == null ? cluster.virtualIp(0) : cluster.virtualIp(family, 0);
+  }
+
+  /** Returns the sample with a free address of each of the cluster's families. */
   public String endpointSample() {
-    return Checkout.sample("endpoint.yaml").replace("172.30.0.100", virtualIp());
+    String entries =
+        cluster.families().all().stream()
+            .map(each -> "- address: " + cluster.virtualIp(each, 0))
+            .collect(Collectors.joining("\n  "));
+    return Checkout.sample("endpoint.yaml").replace("- address: 172.30.0.100", entries);
   }
 
   public String etcdSample() {
@@ -205,6 +230,14 @@ public final class Mainstay {
         .orThrow("patch cpep " + name);
   }
 
+  /** Replaces the virtual IPs of the ControlPlaneEndpoint "main". Does not wait. */
+  public void setVirtualIps(String... addresses) {
+    change(
+        Arrays.stream(addresses)
+            .map(address -> "{\"address\":\"" + address + "\"}")
+            .collect(Collectors.joining(",", "{\"virtualIPs\":[", "]}")));
+  }
+
   /** Requests a switchover to this node. */
   public void requestSwitchover(LabNode to) {
     annotate("mainstay.dev/switchover=" + to.name());
@@ -229,11 +262,20 @@ public final class Mainstay {
   }
 
   public LabNode holder() {
-    String name = endpoint().getStatus().holder();
-    if (name == null) {
-      throw new LabException("nobody holds the virtual IP");
+    return cluster.node(
+        holderIn(endpoint()).orElseThrow(() -> new LabException("nobody holds the virtual IP")));
+  }
+
+  /** Returns the name of the node that this resource reports as the holder. */
+  public Optional<String> holderIn(ControlPlaneEndpoint endpoint) {
+    if (family == null) {
+      return Optional.ofNullable(endpoint.getStatus().holder());
     }
-    return cluster.node(name);
+    return Stream.ofNullable(endpoint.getStatus().virtualIPs())
+        .flatMap(List::stream)
+        .filter(entry -> entry.address().equals(virtualIp()))
+        .findFirst()
+        .map(entry -> entry.holder());
   }
 
   /**

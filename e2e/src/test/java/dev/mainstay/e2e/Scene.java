@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +167,7 @@ final class Scene implements AutoCloseable {
         mainstay.awaitEndpoint(
             "the resource names " + kernel + ", whose kernel has the address",
             LONG,
-            e -> kernel.equals(e.getStatus().holder()));
+            e -> mainstay.holderIn(e).equals(Optional.of(kernel)));
   }
 
   /** Waits until exactly one of these nodes has the address. At first, two may take it. */

@@ -27,7 +27,7 @@ final class SharedCluster {
   static synchronized Mainstay settled() {
     Mainstay running = mainstay;
     if (running == null) {
-      running = Mainstay.start(NAME);
+      running = Mainstay.start(Mainstay.threeNodes(NAME).readyForIpv6());
       mainstay = running;
     }
     try {

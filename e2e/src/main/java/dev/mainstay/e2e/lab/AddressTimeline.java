@@ -26,7 +26,8 @@ public record AddressTimeline(List<Change> changes, Instant end) {
    * the address on lo does not hold it. So is the /31 that lets it answer ARP for such an address.
    */
   private static final Pattern LINE =
-      Pattern.compile("^\\[([0-9T:.-]+)\\] (Deleted )?\\d+: (?!lo )\\S+ +inet ([0-9.]+)/(?!31 ).*");
+      Pattern.compile(
+          "^\\[([0-9T:.-]+)\\] (Deleted )?\\d+: (?!lo )\\S+ +inet6? ([0-9a-f.:]+)/(?!31 ).*");
 
   /** A node got the address or lost it. */
   public record Change(Instant at, String node, boolean present) {}

@@ -41,12 +41,12 @@ public final class AddressWatch {
     String script =
         """
         [ ! -f %1$s.pid ] || kill "$(cat %1$s.pid)" 2>/dev/null
-        setsid ip -ts -o -4 monitor address >%1$s 2>&1 </dev/null &
+        setsid ip -ts -o %3$s monitor address >%1$s 2>&1 </dev/null &
         echo $! >%1$s.pid
         sleep 0.2
-        ip -4 -o addr show to %2$s | grep -v ": lo " || true
+        ip %3$s -o addr show to %2$s | grep -v ": lo " || true
         """
-            .formatted(log, address);
+            .formatted(log, address, Family.of(address).ipOption());
     ExecResult result = cluster.exec(node, "sh", "-c", script);
     changes.add(
         new AddressTimeline.Change(

@@ -1,12 +1,12 @@
 package dev.mainstay.e2e.lab;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +25,8 @@ public final class ClusterBuilder {
   private int workers;
   private List<String> images = List.of();
   private Subnet wanted = Subnet.parse("172.30.0.0/24");
+  private Families families = Families.IPV4;
+  private boolean readyForIpv6;
   private boolean keepRunning;
   private boolean kubernetes = true;
   private boolean namesVirtualIps = true;
@@ -74,6 +76,22 @@ public final class ClusterBuilder {
     return this;
   }
 
+  /** Sets the address families of nodes, pods and Services. The default is IPv4. */
+  public ClusterBuilder families(Families value) {
+    this.families = value;
+    return this;
+  }
+
+  /**
+   * Prepares an IPv4 cluster for {@link KubeadmCluster#addIpv6}. The API servers' certificate
+   * covers the IPv6 virtual IPs. The nodes have {@code ::1}, because a JVM that starts without any
+   * IPv6 address never uses IPv6.
+   */
+  public ClusterBuilder readyForIpv6() {
+    this.readyForIpv6 = true;
+    return this;
+  }
+
   /** Keeps the cluster running after this process. Without this, it is removed at the end. */
   public ClusterBuilder keepRunning() {
     this.keepRunning = true;
@@ -97,6 +115,11 @@ public final class ClusterBuilder {
     var running = KubeadmCluster.attach(name);
     if (running.isEmpty()) {
       return start();
+    }
+    if (running.get().families() != families) {
+      throw new LabException(
+          "Cluster %s runs with the families %s, not %s. Remove it first, or choose another name."
+              .formatted(name, running.get().families().word(), families.word()));
     }
     running.get().loadImages(images);
     return running.get();
@@ -135,20 +158,28 @@ public final class ClusterBuilder {
 
   private KubeadmCluster start(Subnet subnet) {
     long started = System.nanoTime();
-    var setup = new NodeSetup(name, subnet, apiPort);
-    List<LabNode> nodes = Parallel.map(seeds(subnet), seed -> setup.create(seed, keepRunning));
+    if (families.has(Family.IPV6)) {
+      HostBridge.addIpv6(name, subnet);
+    }
+    var setup =
+        new NodeSetup(name, subnet, families, readyForIpv6 || families.has(Family.IPV6), apiPort);
+    List<LabNode> nodes = Parallel.map(seeds(setup), seed -> setup.create(seed, keepRunning));
     setup.boot(nodes, nodes);
     LOG.info(
-        "lab {}: {} nodes run, {} ({} s)", name, nodes.size(), subnet.cidr(), seconds(started));
+        "lab {}: {} nodes run, {} ({} s)",
+        name,
+        nodes.size(),
+        families.join(subnet::cidr),
+        seconds(started));
 
-    var cluster = new KubeadmCluster(name, subnet, apiPort, keepRunning, nodes);
+    var cluster = new KubeadmCluster(setup, keepRunning, nodes);
     if (!kubernetes) {
       cluster.loadImages(images);
       return cluster;
     }
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       var loading = executor.submit(() -> cluster.loadImages(images));
-      setup.init(nodes.getFirst(), namesVirtualIps ? virtualIps(subnet) : List.of());
+      setup.init(nodes.getFirst(), namesVirtualIps ? certifiedIps(setup) : List.of());
       LOG.info("lab {}: {} initialised ({} s)", name, nodes.getFirst().name(), seconds(started));
       // One after the other, because etcd accepts only one new member at a time.
       for (LabNode node : cluster.controlPlaneNodes().subList(1, controlPlaneNodes)) {
@@ -162,23 +193,23 @@ public final class ClusterBuilder {
     return cluster;
   }
 
-  private List<LabNode> seeds(Subnet subnet) {
-    List<LabNode> seeds = new ArrayList<>();
-    for (int i = 1; i <= controlPlaneNodes; i++) {
-      seeds.add(controlPlaneNode(subnet, i));
-    }
-    for (int i = 1; i <= workers; i++) {
-      seeds.add(new LabNode("worker-" + i, subnet.address(30 + i), 30 + i, false, ""));
-    }
-    return seeds;
+  private List<LabNode> seeds(NodeSetup setup) {
+    return Stream.concat(
+            IntStream.rangeClosed(1, controlPlaneNodes).mapToObj(i -> setup.seed(i, true)),
+            IntStream.range(0, workers)
+                .mapToObj(i -> setup.seed(NodeSetup.FIRST_WORKER + i, false)))
+        .toList();
   }
 
-  static LabNode controlPlaneNode(Subnet subnet, int i) {
-    return new LabNode("cp-" + i, subnet.address(10 + i), i, true, "");
+  private static List<String> certifiedIps(NodeSetup setup) {
+    return Stream.of(Family.values())
+        .filter(family -> family == Family.IPV6 ? setup.ipv6() : setup.families().has(family))
+        .flatMap(family -> virtualIps(setup.subnet(), family).stream())
+        .toList();
   }
 
-  static List<String> virtualIps(Subnet subnet) {
-    return IntStream.range(100, 108).mapToObj(subnet::address).toList();
+  static List<String> virtualIps(Subnet subnet, Family family) {
+    return IntStream.range(100, 108).mapToObj(host -> subnet.address(family, host)).toList();
   }
 
   private static long seconds(long sinceNanos) {

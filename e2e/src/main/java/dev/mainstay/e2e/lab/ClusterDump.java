@@ -38,7 +38,7 @@ final class ClusterDump {
   /** By file. Processes are listed without their arguments, which may contain a token. */
   private static final Map<String, String> NODE_STATE =
       Map.of(
-          "network.txt", "ip address; ip route; ip neighbour; nft list ruleset",
+          "network.txt", "ip address; ip route; ip -6 route; ip neighbour; nft list ruleset",
           "processes.txt", "uptime; df -h; ps -eo pid,stat,etime,pcpu,rss,comm; crictl ps --all");
 
   private final EvidenceFolder folder;

@@ -21,7 +21,8 @@ public final class Etcdctl {
     return Stream.concat(
             Stream.of(
                 "etcdctl",
-                "--endpoints=https://127.0.0.1:2379",
+                // With IPv6 only, kubeadm lets etcd listen on ::1 and not on 127.0.0.1.
+                "--endpoints=https://localhost:2379",
                 "--cacert=" + PKI + "ca.crt",
                 "--cert=" + PKI + "healthcheck-client.crt",
                 "--key=" + PKI + "healthcheck-client.key"),

@@ -47,7 +47,8 @@ public final class Evidence {
     if (RECORDS.size() == MAX_RECORDS) {
       RECORDS.removeFirst();
     }
-    RECORDS.add(new Recording(file, text));
+    // GitHub refuses an artifact with a colon in a file name, as in an IPv6 address.
+    RECORDS.add(new Recording(file.replace(':', '_'), text));
   }
 
   /**

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Causes faults on the nodes of a lab cluster, such as a power failure or a broken cable. Each
@@ -170,8 +172,8 @@ public final class Faults {
   }
 
   /**
-   * Drops every frame from and to the node, including ARP, while its link stays up. This is like a
-   * defective switch port. Docker can still run commands on the node.
+   * Drops every frame from and to the node, including ARP and neighbour discovery, while its link
+   * stays up. This is like a defective switch port. Docker can still run commands on the node.
    */
   public Instant cutNetwork(LabNode node) {
     String rules =
@@ -211,17 +213,32 @@ public final class Faults {
             .formatted(time.toMillis()));
   }
 
-  /** Unplugs the network cable. The interface loses its link and routes but keeps its addresses. */
+  /**
+   * Unplugs the network cable. The interface loses its link, its routes and all IPv6 addresses. It
+   * keeps its IPv4 addresses.
+   */
   public Instant unplug(LabNode node) {
     Instant before = Instant.now();
     cluster.exec(node, "ip", "link", "set", "eth0", "down").orThrow("unplugging " + node.name());
     return before;
   }
 
-  /** Ends {@link #unplug} and restores the routes. */
+  /** Ends {@link #unplug}, and restores the node's own IPv6 address and the routes. */
   public void plug(LabNode node) {
+    plug(node, "lab-network");
+  }
+
+  /**
+   * Ends {@link #unplug} like a machine without a network manager: of its IPv6 addresses only the
+   * link-local one comes back. {@link #plug(LabNode)} restores the rest.
+   */
+  public void plugWithoutIpv6(LabNode node) {
+    plug(node, "lab-network --without-ipv6");
+  }
+
+  private void plug(LabNode node, String configure) {
     cluster
-        .exec(node, "sh", "-c", "ip link set eth0 up && lab-network")
+        .exec(node, "sh", "-c", "ip link set eth0 up && " + configure)
         .orThrow("plugging in " + node.name());
   }
 
@@ -230,37 +247,61 @@ public final class Faults {
    * reconnects. Returns when all routes are restored.
    */
   public void loseAddress(LabNode node, Duration gone) {
+    loseAddress(node, cluster.families().first(), gone);
+  }
+
+  /** Like the other method, for the node's address in this family. */
+  public void loseAddress(LabNode node, Family family, Duration gone) {
     String script =
         """
-        address=$(ip -o -4 addr show dev eth0 to %1$s | sed 's/.* inet \\([^ ]*\\) .*/\\1/')
+        address=$(ip -o addr show dev eth0 to %s | awk '{print $4}')
         ip address del "$address" dev eth0
-        sleep %2$s
-        ip address add "$address" broadcast + dev eth0 && lab-network
+        sleep %s
+        ip address add "$address" dev eth0 %s && lab-network
         """
-            .formatted(node.address(), gone.toMillis() / 1000.0);
+            .formatted(
+                node.address(family),
+                gone.toMillis() / 1000.0,
+                family == Family.IPV4 ? "broadcast +" : "nodad");
     cluster.exec(node, "sh", "-c", script).orThrow("taking the address of " + node.name());
   }
 
   /** Drops the traffic from {@code from} to {@code to}. The other direction still works. */
   public Instant dropTraffic(LabNode from, LabNode to) {
-    return drop(from, "ip daddr " + to.address());
+    return drop(from, familiesOf(to).map(family -> destination(to, family)).toList());
   }
 
   /** Drops what {@code one} sends on etcd's connections with {@code other}, which stops them. */
   public Instant blockEtcdPeers(LabNode one, LabNode other) {
-    Instant before = drop(one, "ip daddr " + other.address() + " tcp dport 2380");
-    var _ = drop(one, "ip daddr " + other.address() + " tcp sport 2380");
-    return before;
+    String destination = destination(other, cluster.families().first());
+    return drop(one, List.of(destination + " tcp dport 2380", destination + " tcp sport 2380"));
   }
 
-  private Instant drop(LabNode from, String packets) {
-    String rules =
+  /** Always includes IPv6, because the node may have got it by {@link KubeadmCluster#addIpv6}. */
+  private static Stream<Family> familiesOf(LabNode node) {
+    return Stream.of(Family.of(node.address()), Family.IPV6).distinct();
+  }
+
+  private static String destination(LabNode node, Family family) {
+    return family.nftName() + " daddr " + node.address(family);
+  }
+
+  private static String vrrpTo(LabNode node, Family family) {
+    return destination(node, family)
+        + (family == Family.IPV4 ? " ip protocol 112" : " ip6 nexthdr 112");
+  }
+
+  private Instant drop(LabNode from, List<String> packets) {
+    String chain =
         """
         add table netdev %1$s
         add chain netdev %1$s out { type filter hook egress device eth0 priority 0; policy accept; }
-        add rule netdev %1$s out %2$s drop
         """
-            .formatted(DROP_TABLE, packets);
+            .formatted(DROP_TABLE);
+    String rules =
+        packets.stream()
+            .map(match -> "add rule netdev %s out %s drop\n".formatted(DROP_TABLE, match))
+            .collect(Collectors.joining("", chain, ""));
     Instant before = Instant.now();
     nft(from, rules);
     return before;
@@ -270,8 +311,17 @@ public final class Faults {
    * Drops only VRRP between two nodes, in both directions, like a firewall that does not allow it.
    */
   public Instant blockVrrp(LabNode one, LabNode other) {
-    Instant before = drop(one, "ip daddr " + other.address() + " ip protocol 112");
-    drop(other, "ip daddr " + one.address() + " ip protocol 112");
+    return blockVrrp(one, other, familiesOf(one).toList());
+  }
+
+  /** Like the other method, in one family only. */
+  public Instant blockVrrp(LabNode one, LabNode other, Family family) {
+    return blockVrrp(one, other, List.of(family));
+  }
+
+  private Instant blockVrrp(LabNode one, LabNode other, List<Family> families) {
+    Instant before = drop(one, families.stream().map(f -> vrrpTo(other, f)).toList());
+    drop(other, families.stream().map(f -> vrrpTo(one, f)).toList());
     return before;
   }
 

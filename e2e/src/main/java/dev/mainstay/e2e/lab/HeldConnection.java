@@ -60,7 +60,10 @@ public final class HeldConnection implements AutoCloseable {
   public int get(String path, @Nullable String token) throws IOException {
     String request =
         "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: mainstay-bench\r\n%s\r\n"
-            .formatted(path, host, token == null ? "" : "Authorization: Bearer " + token + "\r\n");
+            .formatted(
+                path,
+                Family.host(host),
+                token == null ? "" : "Authorization: Bearer " + token + "\r\n");
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     socket.getOutputStream().flush();
     String status = line();

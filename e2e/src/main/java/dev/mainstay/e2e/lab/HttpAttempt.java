@@ -46,8 +46,8 @@ final class HttpAttempt implements AutoCloseable {
     this.timeout = timeout;
     this.tls = secure ? trustAll() : null;
     this.request =
-        "GET %s HTTP/1.1\r\nHost: %s:%d\r\nUser-Agent: outage-probe\r\nConnection: close\r\n\r\n"
-            .formatted(path, host, port)
+        "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: outage-probe\r\nConnection: close\r\n\r\n"
+            .formatted(path, Family.hostPort(host, port))
             .getBytes(StandardCharsets.US_ASCII);
     deadlines.setRemoveOnCancelPolicy(true);
   }

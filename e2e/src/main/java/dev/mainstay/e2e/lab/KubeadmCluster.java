@@ -21,15 +21,13 @@ public final class KubeadmCluster {
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
   private final String name;
-  private final Subnet subnet;
-  private final int apiPort;
+  private final NodeSetup setup;
   private final boolean kept;
   private volatile List<LabNode> nodes;
 
-  KubeadmCluster(String name, Subnet subnet, int apiPort, boolean kept, List<LabNode> nodes) {
-    this.name = name;
-    this.subnet = subnet;
-    this.apiPort = apiPort;
+  KubeadmCluster(NodeSetup setup, boolean kept, List<LabNode> nodes) {
+    this.name = setup.cluster();
+    this.setup = setup;
     this.kept = kept;
     this.nodes = List.copyOf(nodes);
   }
@@ -43,9 +41,13 @@ public final class KubeadmCluster {
   public static Optional<KubeadmCluster> attach(String name) {
     List<LabNode> nodes = NodeContainers.find(name);
     Subnet subnet = NodeContainers.network(name);
-    return nodes.isEmpty() || subnet == null
-        ? Optional.empty()
-        : Optional.of(new KubeadmCluster(name, subnet, ClusterBuilder.API_PORT, true, nodes));
+    if (nodes.isEmpty() || subnet == null) {
+      return Optional.empty();
+    }
+    Families families = NodeContainers.families(name);
+    var setup =
+        new NodeSetup(name, subnet, families, families.has(Family.IPV6), ClusterBuilder.API_PORT);
+    return Optional.of(new KubeadmCluster(setup, true, nodes));
   }
 
   /** Removes a cluster with its volumes and networks. Does nothing if there is none. */
@@ -86,12 +88,36 @@ public final class KubeadmCluster {
    * 7.
    */
   public String virtualIp(int i) {
-    return ClusterBuilder.virtualIps(subnet).get(i);
+    return virtualIp(families().first(), i);
+  }
+
+  /** Like the other method, which uses the cluster's first family. */
+  public String virtualIp(Family family, int i) {
+    return ClusterBuilder.virtualIps(subnet(), family).get(i);
+  }
+
+  /** Returns the families of the Node objects, pods and Services. */
+  public Families families() {
+    return setup.families();
+  }
+
+  /**
+   * Gives the nodes of an IPv4 cluster and this machine IPv6 addresses, which Kubernetes does not
+   * use. All nodes must be running. See {@link ClusterBuilder#readyForIpv6}.
+   */
+  public void addIpv6() {
+    HostBridge.addIpv6(name, subnet());
+    Parallel.each(nodes, node -> setup.setIpv6(node, true));
+  }
+
+  /** Ends {@link #addIpv6}: turns IPv6 off on the nodes' interface. All nodes must be running. */
+  public void removeIpv6() {
+    Parallel.each(nodes, node -> setup.setIpv6(node, false));
   }
 
   /** Returns the network of the nodes. The machine that runs Docker has the first address in it. */
   public Subnet subnet() {
-    return subnet;
+    return setup.subnet();
   }
 
   /** Runs a command on a node as root, for at most a minute. */
@@ -118,8 +144,9 @@ public final class KubeadmCluster {
 
   /** Returns the names of the nodes whose kernel has this address. */
   public List<String> kernelHolders(String address, List<LabNode> alive) {
+    String family = Family.of(address).ipOption();
     return alive.stream()
-        .filter(n -> exec(n, "ip", "-4", "-o", "addr").stdout().contains(address + "/"))
+        .filter(n -> exec(n, "ip", family, "-o", "addr").stdout().contains(address + "/"))
         .map(LabNode::name)
         .toList();
   }
@@ -144,7 +171,7 @@ public final class KubeadmCluster {
   }
 
   private boolean answers(String address) {
-    try (var attempt = new HttpAttempt(address, apiPort, true, "/version", ANSWER_LIMIT)) {
+    try (var attempt = new HttpAttempt(address, setup.apiPort(), true, "/version", ANSWER_LIMIT)) {
       return attempt.run() == null;
     }
   }
@@ -156,7 +183,7 @@ public final class KubeadmCluster {
 
   /** Returns the URL of the API server on a control-plane node. */
   public String apiServer(LabNode node) {
-    return "https://" + node.address() + ":" + apiPort;
+    return "https://" + Family.hostPort(node.address(), setup.apiPort());
   }
 
   /** Returns a cluster-admin kubeconfig for this server, for example a virtual IP. */
@@ -194,7 +221,7 @@ public final class KubeadmCluster {
    */
   public void awaitReady(LabNode node) {
     LabNode server = node.controlPlane() ? node : controlPlaneNodes().getFirst();
-    new NodeSetup(name, subnet, apiPort).awaitReady(node, server);
+    setup.awaitReady(node, server);
   }
 
   /** Adds a control-plane node with these images and returns when the node is Ready. */
@@ -204,15 +231,14 @@ public final class KubeadmCluster {
             .filter(i -> nodes.stream().noneMatch(n -> n.index() == i))
             .findFirst()
             .orElseThrow(() -> new LabException("cluster " + name + " has 19 control-plane nodes"));
-    var joining = new NodeSetup(name, subnet, apiPort);
-    LabNode node = joining.create(ClusterBuilder.controlPlaneNode(subnet, index), kept);
+    LabNode node = setup.create(setup.seed(index, true), kept);
     List<LabNode> all = new ArrayList<>(nodes);
     all.add(node);
     nodes = List.copyOf(all);
-    joining.boot(List.of(node), nodes);
-    joining.refresh(nodes);
+    setup.boot(List.of(node), nodes);
+    setup.refresh(nodes);
     Images.load(images, List.of(node));
-    joining.join(node);
+    setup.join(node);
     awaitReady(node);
     return node;
   }
@@ -226,7 +252,7 @@ public final class KubeadmCluster {
     nodes = others(node);
     kubectl("delete", "node", node.name()).orThrow("kubectl delete node");
     LabDocker.remove(node.containerId());
-    new NodeSetup(name, subnet, apiPort).refresh(nodes);
+    setup.refresh(nodes);
   }
 
   /**
@@ -242,7 +268,7 @@ public final class KubeadmCluster {
         Duration.ofSeconds(2),
         () -> kubectl("delete", "node", node.name(), "--ignore-not-found").exitCode() == 0);
     LabDocker.remove(node.containerId());
-    new NodeSetup(name, subnet, apiPort).refresh(nodes);
+    setup.refresh(nodes);
   }
 
   /**
@@ -251,22 +277,17 @@ public final class KubeadmCluster {
    */
   public KubeadmCluster onNewMachines(List<String> images) {
     Parallel.each(nodes, node -> LabDocker.remove(node.containerId()));
-    var setup = new NodeSetup(name, subnet, apiPort);
     List<LabNode> fresh =
         Parallel.map(
-            nodes,
-            old ->
-                setup.create(
-                    ClusterBuilder.controlPlaneNode(subnet, old.index() + nodes.size()), kept));
+            nodes, old -> setup.create(setup.seed(old.index() + nodes.size(), true), kept));
     setup.boot(fresh, fresh);
     Images.load(images, fresh);
-    return new KubeadmCluster(name, subnet, apiPort, kept, fresh);
+    return new KubeadmCluster(setup, kept, fresh);
   }
 
   /** Resets a running control-plane node and lets it join again without its old data. */
   public void rejoin(LabNode node) {
     NodeSetup.reset(node);
-    var setup = new NodeSetup(name, subnet, apiPort);
     // A node without an API server uses the first node in its list. So a node whose API server
     // answers must be the first one.
     LabNode server = liveControlPlaneNode();
@@ -276,7 +297,10 @@ public final class KubeadmCluster {
     awaitReady(node);
   }
 
-  /** Adds a machine with this address to the nodes' network. It does not belong to the cluster. */
+  /**
+   * Adds a machine with this IPv4 or IPv6 address to the nodes' network. It does not belong to the
+   * cluster.
+   */
   public Stranger stranger(String address) {
     return Stranger.at(name, address);
   }
@@ -309,6 +333,6 @@ public final class KubeadmCluster {
    * @param etcd name of the etcd, unique in the cluster
    */
   public ExternalEtcdBuilder externalEtcd(String etcd) {
-    return new ExternalEtcdBuilder(name, kept, subnet::address, etcd);
+    return new ExternalEtcdBuilder(name, kept, subnet()::address, etcd);
   }
 }

@@ -10,6 +10,7 @@ public final class LabMain {
       """
       LabMain [--name NAME] COMMAND
         up [--nodes 1..7] [--workers N] [--image IMAGE]...   start, or attach and load the images again
+           [--families ipv4|dual-stack|ipv6]
         down                                                  remove
         kubeconfig                                            write it and print its path
         nodes                                                 print name, address and container
@@ -61,8 +62,14 @@ public final class LabMain {
   }
 
   private static void up(String name, List<String> words) {
+    String word = option(words, "--families", Families.IPV4.word());
+    Families families =
+        Families.named(word)
+            .orElseThrow(
+                () -> new LabException("--families is ipv4, dual-stack or ipv6, not " + word));
     ClusterBuilder builder =
         KubeadmCluster.named(name)
+            .families(families)
             .controlPlaneNodes(Integer.parseInt(option(words, "--nodes", "3")))
             .workers(Integer.parseInt(option(words, "--workers", "0")))
             .keepRunning();

@@ -29,6 +29,7 @@ final class NodeContainers {
   private static final String ADDRESS = CLUSTER + ".address";
   private static final String INDEX = CLUSTER + ".index";
   private static final String CONTROL_PLANE = CLUSTER + ".control-plane";
+  private static final String FAMILIES = CLUSTER + ".families";
   private static final String KEPT = CLUSTER + ".kept";
   private static final String OWNER = CLUSTER + ".owner";
 
@@ -86,14 +87,27 @@ final class NodeContainers {
     }
   }
 
-  /** Creates a stopped node. {@code seed} describes it, but has no container ID yet. */
-  static LabNode create(String cluster, LabNode seed, boolean kept) {
+  /** Returns the families with which the cluster was started. */
+  static Families families(String cluster) {
+    return containers(CLUSTER + "=" + cluster).stream()
+        .flatMap(c -> Families.named(label(c, FAMILIES)).stream())
+        .findFirst()
+        .orElse(Families.IPV4);
+  }
+
+  /**
+   * Creates a stopped node. {@code seed} describes it, but has no container ID yet.
+   *
+   * @param ipv4 Docker gives every container an IPv4 address; a node with IPv6 only removes it
+   */
+  static LabNode create(
+      String cluster, LabNode seed, String ipv4, Families families, boolean kept) {
     CreateContainerCmd command =
         LabDocker.client()
             .createContainerCmd(LabDocker.NODE_IMAGE)
             .withName(networkName(cluster) + "-" + seed.name())
             .withHostName(seed.name())
-            .withIpv4Address(seed.address())
+            .withIpv4Address(ipv4)
             .withLabels(
                 Map.of(
                     CLUSTER, cluster,
@@ -101,6 +115,7 @@ final class NodeContainers {
                     ADDRESS, seed.address(),
                     INDEX, String.valueOf(seed.index()),
                     CONTROL_PLANE, String.valueOf(seed.controlPlane()),
+                    FAMILIES, families.word(),
                     KEPT, String.valueOf(kept),
                     OWNER, Owner.self()))
             .withHostConfig(hostConfig(networkName(cluster)));
@@ -108,15 +123,24 @@ final class NodeContainers {
         seed.name(), seed.address(), seed.index(), seed.controlPlane(), command.exec().getId());
   }
 
-  /** Creates a stopped container with an address. {@link #find} does not return it. */
+  /**
+   * Creates a stopped container with an IPv4 address, or with the rights to give itself an IPv6
+   * address. {@link #find} does not return it.
+   */
   static String createStranger(String cluster, String address) {
-    return LabDocker.client()
-        .createContainerCmd(LabDocker.NODE_IMAGE)
-        .withName(networkName(cluster) + "-stranger")
-        .withEntrypoint("sleep", "3600")
+    String network = networkName(cluster);
+    CreateContainerCmd command =
+        LabDocker.client()
+            .createContainerCmd(LabDocker.NODE_IMAGE)
+            .withName(network + "-stranger")
+            .withEntrypoint("sleep", "3600")
+            .withLabels(ownerLabels(cluster, false));
+    if (Family.of(address) == Family.IPV6) {
+      return command.withHostConfig(hostConfig(network)).exec().getId();
+    }
+    return command
         .withIpv4Address(address)
-        .withLabels(ownerLabels(cluster, false))
-        .withHostConfig(HostConfig.newHostConfig().withNetworkMode(networkName(cluster)))
+        .withHostConfig(HostConfig.newHostConfig().withNetworkMode(network))
         .exec()
         .getId();
   }

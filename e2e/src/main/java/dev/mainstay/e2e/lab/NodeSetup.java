@@ -3,29 +3,40 @@ package dev.mainstay.e2e.lab;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts the containers of nodes and lets the nodes join the cluster. */
-final class NodeSetup {
+/**
+ * Starts the containers of nodes and lets the nodes join the cluster.
+ *
+ * @param ipv6 whether the nodes have IPv6 at least on their loopback interface
+ */
+record NodeSetup(String cluster, Subnet subnet, Families families, boolean ipv6, int apiPort) {
+  /** Index of the node worker-1. */
+  static final int FIRST_WORKER = 31;
+
+  private static final String IPV6_FILE = "/etc/lab/ipv6";
   private static final Duration BOOT_LIMIT = Duration.ofMinutes(3);
   private static final Duration KUBEADM_LIMIT = Duration.ofMinutes(4);
   private static final Duration RESET_LIMIT = Duration.ofMinutes(2);
   private static final Duration NETWORK_LIMIT = Duration.ofSeconds(15);
   private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
-  private final String cluster;
-  private final Subnet subnet;
-  private final int apiPort;
+  /** Describes a node that has no container yet. */
+  LabNode seed(int index, boolean controlPlane) {
+    String name = controlPlane ? "cp-" + index : "worker-" + (index - FIRST_WORKER + 1);
+    String address = subnet.address(families.first(), host(index, controlPlane));
+    return new LabNode(name, address, index, controlPlane, "");
+  }
 
-  NodeSetup(String cluster, Subnet subnet, int apiPort) {
-    this.cluster = cluster;
-    this.subnet = subnet;
-    this.apiPort = apiPort;
+  private static int host(int index, boolean controlPlane) {
+    return controlPlane ? 10 + index : index;
   }
 
   LabNode create(LabNode seed, boolean kept) {
-    return NodeContainers.create(cluster, seed, kept);
+    String ipv4 = subnet.address(host(seed.index(), seed.controlPlane()));
+    return NodeContainers.create(cluster, seed, ipv4, families, kept);
   }
 
   /**
@@ -36,7 +47,12 @@ final class NodeSetup {
         booting,
         node -> {
           LabDocker.write(node.containerId(), "/etc/lab/nodes", table(all));
-          LabDocker.write(node.containerId(), "/etc/lab/gateway", subnet.address(1) + "\n");
+          LabDocker.write(
+              node.containerId(), "/etc/lab/gateway", lines(f -> Stream.of(subnet.address(f, 1))));
+          if (ipv6) {
+            String own = families.has(Family.IPV6) ? node.address(Family.IPV6) : "";
+            LabDocker.write(node.containerId(), IPV6_FILE, own);
+          }
           LabDocker.client().startContainerCmd(node.containerId()).exec();
         });
     Parallel.each(booting, NodeSetup::awaitBooted);
@@ -61,13 +77,12 @@ final class NodeSetup {
     String script =
         """
         curl -fsS -m 2 http://127.0.0.1:10248/healthz >/dev/null &&
-        kubectl --kubeconfig %s --server https://%s:%d --request-timeout 2s get node %s \
+        kubectl --kubeconfig %s --server 'https://%s' --request-timeout 2s get node %s \
           -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}'
         """
             .formatted(
                 node.controlPlane() ? "/etc/kubernetes/admin.conf" : "/etc/kubernetes/kubelet.conf",
-                server.address(),
-                apiPort,
+                Family.hostPort(server.address(), apiPort),
                 node.name());
     Waiting.until(
         "node " + node.name() + " is Ready",
@@ -95,10 +110,19 @@ final class NodeSetup {
     withAddress(node, NETWORK_LIMIT, "lab-network");
   }
 
-  private static String table(List<LabNode> all) {
-    return all.stream()
-        .map(n -> n.name() + " " + n.address() + " " + n.index() + "\n")
-        .collect(Collectors.joining());
+  /** Adds the IPv6 address of a running node, or removes it. The node remembers that. */
+  void setIpv6(LabNode node, boolean present) {
+    LabDocker.write(node.containerId(), IPV6_FILE, present ? node.address(Family.IPV6) : "");
+    withAddress(node, NETWORK_LIMIT, "lab-network");
+  }
+
+  private String table(List<LabNode> all) {
+    return lines(
+        family -> all.stream().map(n -> n.name() + " " + n.address(family) + " " + n.index()));
+  }
+
+  private String lines(Function<Family, Stream<String>> ofFamily) {
+    return families.all().stream().flatMap(ofFamily).collect(Collectors.joining("\n", "", "\n"));
   }
 
   void init(LabNode node, List<String> virtualIps) {
@@ -139,7 +163,14 @@ final class NodeSetup {
 
   private void withAddress(LabNode node, Duration limit, String... command) {
     List<String> all =
-        new ArrayList<>(List.of("env", "LAB_ADDRESS=" + node.address(), "LAB_PORT=" + apiPort));
+        new ArrayList<>(
+            List.of(
+                "env",
+                "LAB_ADDRESS=" + node.address(),
+                "LAB_NODE_IP=" + families.join(node::address),
+                "LAB_PODS=" + families.join(Family::podRange),
+                "LAB_SERVICES=" + families.join(Family::serviceRange),
+                "LAB_PORT=" + apiPort));
     all.addAll(List.of(command));
     LabDocker.exec(node.containerId(), limit, all)
         .orThrow(String.join(" ", command) + " on " + node.name());

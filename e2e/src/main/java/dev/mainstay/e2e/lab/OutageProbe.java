@@ -140,8 +140,9 @@ public final class OutageProbe implements AutoCloseable {
         if (System.nanoTime() > end) {
           attempt.close();
           throw new LabException(
-              "%s:%d gave no %d good answers in a row within %d s; nothing can be measured"
-                  .formatted(address, port, WARM_UP_ATTEMPTS, WARM_UP_LIMIT.toSeconds()));
+              "%s gave no %d good answers in a row within %d s; nothing can be measured"
+                  .formatted(
+                      Family.hostPort(address, port), WARM_UP_ATTEMPTS, WARM_UP_LIMIT.toSeconds()));
         }
       }
       var probe = new OutageProbe(attempt, pace, timeout);

@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.lab;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A machine on the nodes' network that does not belong to the cluster. It is removed with the
@@ -18,6 +19,18 @@ public final class Stranger implements AutoCloseable {
   static Stranger at(String cluster, String address) {
     String id = NodeContainers.createStranger(cluster, address);
     LabDocker.client().startContainerCmd(id).exec();
+    if (Family.of(address) == Family.IPV6) {
+      // With nodad the machine also takes an address that a node has, as it would with IPv4.
+      String script =
+          """
+          mount -o remount,bind,rw /proc/sys
+          sysctl -qw net.ipv6.conf.all.disable_ipv6=0
+          ip address add %s/64 dev eth0 nodad
+          """
+              .formatted(address);
+      LabDocker.exec(id, Duration.ofSeconds(15), List.of("sh", "-ec", script))
+          .orThrow("giving a stranger the address " + address);
+    }
     return new Stranger(address, id);
   }
 
