@@ -266,7 +266,7 @@ spec:
                       rule: self.renewDeadlineSeconds * 10 > self.retryPeriodSeconds * 12
                 type: object
               kubernetesService:
-                description: "Where the Service default/kubernetes sends pods. APIServers, also without this field: to the API servers directly. VirtualIP: to the first virtual IP, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP is served."
+                description: "Where the Service default/kubernetes sends pods. APIServers, also without this field: to the API servers directly. VirtualIP: to the first virtual IP of the Service's address family, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP is served."
                 enum:
                 - APIServers
                 - VirtualIP
@@ -358,9 +358,9 @@ spec:
                 items:
                   properties:
                     address:
-                      description: "IPv4 address without prefix length, free in the subnet."
+                      description: "IPv4 or IPv6 address without prefix length, free in the subnet. An IPv6 address is in lower case and shortened (RFC 5952). For dual stack, list one of each family."
                       maxLength: 253
-                      minLength: 7
+                      minLength: 2
                       type: string
                     interface:
                       description: Network interface that carries the address on every node. Without it each node uses the interface whose subnet holds the address. An edit is held back while an address is served.
@@ -378,9 +378,12 @@ spec:
                   - address
                   type: object
                   x-kubernetes-validations:
-                  - message: the virtual IP is not a usable IPv4 unicast address. Write one such as 192.0.2.100.
-                    messageExpression: "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address: ' + (self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'it is malformed, loopback, multicast or link-local. Choose a free address of the subnet of the nodes.')"
-                    rule: isIP(self.address) && ip(self.address).family() == 4 && ip(self.address).isGlobalUnicast()
+                  - message: the virtual IP is not a usable unicast address. Write one such as 192.0.2.100 or 2001:db8::100.
+                    messageExpression: "'virtual IP ' + self.address + ' is not a usable unicast address: ' + (self.address.matches(':.*:') && !self.address.contains('://') ? (self.address.contains('[') ? 'write it with no brackets and no port.' : self.address.matches('(?i)^fe[89ab].:') ? 'it is link-local. Choose a global or unique local address of the subnet of the nodes, with no zone.' : self.address.contains('%') ? 'write it with no zone. The field interface names the interface.' : self.address.contains('/') ? 'write it with no prefix length.' : self.address.matches('[, ]') ? 'write one address in each entry, with no blanks.' : self.address.matches('(?i)^[0:]+:ffff:') ? 'it is IPv4-mapped. Write the IPv4 address itself.' : self.address.matches('(?i)^ff..:') ? 'it is multicast. Choose a free address of the subnet of the nodes.' : 'it is malformed, loopback or unspecified. Write one such as 2001:db8::100.') : self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'it is malformed, loopback, multicast or link-local. Choose a free address of the subnet of the nodes.')"
+                    rule: isIP(self.address) && ip(self.address).isGlobalUnicast()
+                  - message: "an IPv6 address must be in lower case and shortened, as RFC 5952 says."
+                    messageExpression: "'virtual IP %s must be in lower case and shortened (RFC 5952). Write %s, and list it only once.'.format([self.address, string(ip(self.address))])"
+                    rule: '!isIP(self.address) || !ip(self.address).isGlobalUnicast() || ip.isCanonical(self.address)'
                   - message: "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it out."
                     rule: '!has(self.interface) || self.interface != ''lo'''
                   - fieldPath: .interface

@@ -5,22 +5,35 @@ final class BadEndpoint {
   /** Columns: address, port, interface, part of the API server's error message. */
   static final String REFUSED =
       """
-      127.0.0.1,       7443,  '',                 not a usable IPv4 unicast address
-      224.0.0.18,      7443,  '',                 not a usable IPv4 unicast address
-      169.254.1.1,     7443,  '',                 not a usable IPv4 unicast address
-      0.0.0.0,         7443,  '',                 not a usable IPv4 unicast address
-      255.255.255.255, 7443,  '',                 not a usable IPv4 unicast address
-      010.0.0.1,       7443,  '',                 not a usable IPv4 unicast address
-      172.30.0.999,    7443,  '',                 not a usable IPv4 unicast address
-      ::ffff:10.0.0.1, 7443,  '',                 not a usable IPv4 unicast address
-      fe80::1%eth0,    7443,  '',                 not a usable IPv4 unicast address
+      127.0.0.1,       7443,  '',                 not a usable unicast address
+      224.0.0.18,      7443,  '',                 not a usable unicast address
+      169.254.1.1,     7443,  '',                 not a usable unicast address
+      0.0.0.0,         7443,  '',                 not a usable unicast address
+      255.255.255.255, 7443,  '',                 not a usable unicast address
+      010.0.0.1,       7443,  '',                 not a usable unicast address
+      172.30.0.999,    7443,  '',                 not a usable unicast address
+      ::ffff:10.0.0.1, 7443,  '',                 it is IPv4-mapped
+      fe80::1%eth0,    7443,  '',                 it is link-local
       ::,              7443,  '',                 spec.virtualIPs
       172.30.0.101/24, 7443,  '',                 no prefix length
       192.168.100.100/24,       7443, '',         no prefix length
       k8s-api.example.com,      7443, '',         an IP address and not a name
       https://192.0.2.100:6443, 7443, '',         an IP address and not a URL
       192.168.100.100:6443,     7443, '',         with no port
-      2001:db8:0:1234::100,     7443, '',         IPv6 is not supported
+      2001:DB8::100,            7443, '',         Write 2001:db8::100
+      2001:db8:0:0:0:0:0:100,   7443, '',         Write 2001:db8::100
+      2001:0db8::0100,          7443, '',         Write 2001:db8::100
+      [2001:db8::100],          7443, '',         no brackets
+      [2001:db8::100]:6443,     7443, '',         no brackets and no port
+      https://[2001:db8::100],  7443, '',         an IP address and not a URL
+      2001:db8::100%eth0,       7443, '',         with no zone
+      2001:db8::100/64,         7443, '',         no prefix length
+      FE80::1,                  7443, '',         it is link-local
+      ff02::12,                 7443, '',         it is multicast
+      ::ffff:a00:1,             7443, '',         it is IPv4-mapped
+      ::1,                      7443, '',         loopback
+      2001:db8::1::2,           7443, '',         it is malformed
+      '192.0.2.1, fd00::1',     7443, '',         one address in each entry
       '192.0.2.1, 192.0.2.2',   7443, '',         one address in each entry
       192.168.001.010,          7443, '',         no leading zeros
       172.30.0.101,    7443,  enp1s0.100@enp1s0,  without what ip shows from @
@@ -48,6 +61,9 @@ final class BadEndpoint {
       'virtualIPs: [{address: 172.30.0.101, interface: "~SEQ(a,1,9)"}]',             interface
       'virtualIPs: [{address: 172.30.0.101, interface: "$X=1"}]',                    interface
       'virtualIPs: [{address: 172.30.0.101}, {address: 172.30.0.101}]',              duplicate
+      'virtualIPs: [{address: "fd00::1"}, {address: "fd00::1"}]',                    duplicate
+      'virtualIPs: [{address: "fd00::1"}, {address: "fd00:0::1"}]',                  list it only once
+      'kubeVip: {bgp: {asn: 1, peers: [{address: "fd00::1", asn: 2}]}}',             IPv6 is not supported
       'virtualIPs: []',                                                              virtualIPs
       'healthCheck: {path: "/readyz_nlua-load /x"}',                                 healthCheck.path
       'healthCheck: {path: "/readyz_u"}',                                            healthCheck.path

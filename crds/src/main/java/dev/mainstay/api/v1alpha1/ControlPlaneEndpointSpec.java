@@ -98,8 +98,8 @@ public record ControlPlaneEndpointSpec(
     // No default: an API server with the CRD of an older release refuses an apply with this field.
     @JsonPropertyDescription(
             "Where the Service default/kubernetes sends pods. APIServers, also without this field:"
-                + " to the API servers directly. VirtualIP: to the first virtual IP, so that pods"
-                + " get the failover, too. That needs the chart value kubernetesService.enabled, and"
+                + " to the API servers directly. VirtualIP: to the first virtual IP of the"
+                + " Service's address family, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and"
                 + " --endpoint-reconciler-type=none on every API server. Only the oldest resource"
                 + " with VirtualIP is served.")
         @Nullable KubernetesService kubernetesService) {
@@ -166,7 +166,7 @@ public record ControlPlaneEndpointSpec(
     return provider == Provider.KubeVip && kubeVip.bgp() != null;
   }
 
-  /** Whether the Service {@code default/kubernetes} should lead to the first virtual IP. */
+  /** Whether the Service {@code default/kubernetes} should lead to a virtual IP. */
   public boolean servesKubernetesService() {
     return kubernetesService == KubernetesService.VirtualIP;
   }

@@ -21,6 +21,22 @@ final class Texts {
           + " digits and dots.'"
           + " : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : ";
 
+  /** The same for a text that looks like an IPv6 address. The other cases must follow. */
+  static final String IPV6_MISTAKES =
+      "self.address.matches(':.*:') && !self.address.contains('://') ? ("
+          + "self.address.contains('[') ? 'write it with no brackets and no port.'"
+          + " : self.address.matches('(?i)^fe[89ab].:') ? 'it is link-local. Choose a global or unique"
+          + " local address of the subnet of the nodes, with no zone.'"
+          + " : self.address.contains('%') ? 'write it with no zone. The field interface names the"
+          + " interface.'"
+          + " : self.address.contains('/') ? 'write it with no prefix length.'"
+          + " : self.address.matches('[, ]') ? 'write one address in each entry, with no blanks.'"
+          + " : self.address.matches('(?i)^[0:]+:ffff:') ? 'it is IPv4-mapped. Write the IPv4 address"
+          + " itself.'"
+          + " : self.address.matches('(?i)^ff..:') ? 'it is multicast. Choose a free address of the"
+          + " subnet of the nodes.'"
+          + " : 'it is malformed, loopback or unspecified. Write one such as 2001:db8::100.') : ";
+
   static final String SECRET_WITH_NAMESPACE =
       "write the name of the Secret alone. It has to be in the namespace of the operator.";
 

@@ -11,15 +11,26 @@ import org.jspecify.annotations.Nullable;
 
 /** One address. Each node runs a VRRP instance for it. */
 @ValidationRule(
-    value =
-        "isIP(self.address) && ip(self.address).family() == 4 &&"
-            + " ip(self.address).isGlobalUnicast()",
-    message = "the virtual IP is not a usable IPv4 unicast address. Write one such as 192.0.2.100.",
+    value = "isIP(self.address) && ip(self.address).isGlobalUnicast()",
+    message =
+        "the virtual IP is not a usable unicast address. Write one such as 192.0.2.100 or"
+            + " 2001:db8::100.",
     messageExpression =
-        "'virtual IP ' + self.address + ' is not a usable IPv4 unicast address: ' + ("
+        "'virtual IP ' + self.address + ' is not a usable unicast address: ' + ("
+            + Texts.IPV6_MISTAKES
             + Texts.ADDRESS_MISTAKES
             + "'it is malformed, loopback, multicast or link-local. Choose a free address of the"
             + " subnet of the nodes.')")
+// The text is the key of the list, so each address may have only one spelling.
+@ValidationRule(
+    value =
+        "!isIP(self.address) || !ip(self.address).isGlobalUnicast() ||"
+            + " ip.isCanonical(self.address)",
+    message = "an IPv6 address must be in lower case and shortened, as RFC 5952 says.",
+    // The API server knows no bound for the length of string(ip), so + would exceed its cost limit.
+    messageExpression =
+        "'virtual IP %s must be in lower case and shortened (RFC 5952). Write %s, and list it only"
+            + " once.'.format([self.address, string(ip(self.address))])")
 @ValidationRule(
     value = "!has(self.interface) || self.interface != 'lo'",
     message =
@@ -38,8 +49,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VirtualIP(
     @Required
-        @Size(min = 7, max = Texts.TYPED_ADDRESS)
-        @JsonPropertyDescription("IPv4 address without prefix length, free in the subnet.")
+        @Size(min = 2, max = Texts.TYPED_ADDRESS)
+        @JsonPropertyDescription(
+            "IPv4 or IPv6 address without prefix length, free in the subnet. An IPv6 address is in"
+                + " lower case and shortened (RFC 5952). For dual stack, list one of each family.")
         String address,
     @JsonProperty("interface")
         @Size(min = 1, max = 64) // more than a name can have, so that the rule above is heard
