@@ -3,6 +3,7 @@ package dev.mainstay.operator.kube;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,17 @@ public record Node(
 
   public Optional<IpAddress> internalIp(Family family) {
     return internalIps.stream().filter(address -> address.family() == family).findFirst();
+  }
+
+  /**
+   * The node as a resource with these virtual IPs sees it. Without an IPv6 one, a node that has
+   * only an IPv6 InternalIP has none, so that it is neither backend nor candidate.
+   */
+  public Node serving(Collection<IpAddress> virtualIps) {
+    return internalIp(Family.IPV4).isPresent()
+            || virtualIps.stream().anyMatch(address -> address.family() == Family.IPV6)
+        ? this
+        : new Node(name, labels, List.of(), addresses, podCidrs, cordoned, ready);
   }
 
   /**

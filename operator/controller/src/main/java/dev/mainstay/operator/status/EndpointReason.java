@@ -56,6 +56,7 @@ public enum EndpointReason implements Reason {
   SERVICE_WRITE_FORBIDDEN("ServiceWriteForbidden"),
   SERVICE_TAKEN("ServiceTaken"),
   SERVICE_NOT_IPV4("ServiceNotIPv4"),
+  SERVICE_NOT_IPV6("ServiceNotIPv6"),
   SERVICE_HANDED_BACK("ServiceHandedBack"),
   OPERATOR_NEEDS_SERVICE("OperatorNeedsService"),
   // It may pass without help.

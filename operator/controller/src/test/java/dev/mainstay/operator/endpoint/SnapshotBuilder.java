@@ -92,7 +92,7 @@ public final class SnapshotBuilder {
   /** Selected nodes that are Ready, with what their agents reported. */
   public SnapshotBuilder nodes(List<NodeFacts> all) {
     for (NodeFacts facts : all) {
-      node(facts.name(), facts.address(), facts.cordoned());
+      node(facts.name(), facts.addresses(), facts.cordoned());
       facts.agent().ifPresent(agent -> report(facts.name(), reportOf(facts.name(), agent)));
     }
     return this;
@@ -108,11 +108,12 @@ public final class SnapshotBuilder {
 
   /** A selected node that is Ready; its agent is silent until {@link #report} says otherwise. */
   public SnapshotBuilder node(String name, @Nullable IpAddress address, boolean cordoned) {
-    List<String> addresses = address == null ? List.of() : List.of(address.toString());
-    nodes.put(
-        name,
-        new Node(
-            name, Map.of(), Optional.ofNullable(address), addresses, List.of(), cordoned, true));
+    return node(name, Stream.ofNullable(address).toList(), cordoned);
+  }
+
+  private SnapshotBuilder node(String name, List<IpAddress> internalIps, boolean cordoned) {
+    List<String> addresses = internalIps.stream().map(IpAddress::toString).toList();
+    nodes.put(name, new Node(name, Map.of(), internalIps, addresses, List.of(), cordoned, true));
     return this;
   }
 

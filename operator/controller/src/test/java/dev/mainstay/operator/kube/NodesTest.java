@@ -44,7 +44,7 @@ class NodesTest {
             new Node(
                 "cp-1",
                 Map.of("topology.kubernetes.io/zone", "a"),
-                Optional.of(ip("192.0.2.1")),
+                List.of(ip("2001:db8::1"), ip("192.0.2.1")),
                 List.of("198.51.100.1", "2001:db8::1", "192.0.2.1"),
                 prefixes("10.244.1.0/24"),
                 true,

@@ -102,8 +102,9 @@ public final class Gatherer {
           .addKeyValue("name", name)
           .addKeyValue("node", node)
           .log(
-              "the Node has IPv6 addresses but no IPv4 InternalIP, and only IPv4 is served: it gets no"
-                  + " virtual IP and is no backend. Add an IPv4 address to its kubelet's --node-ip");
+              "the Node has IPv6 addresses but no IPv4 InternalIP, and spec.virtualIPs has only"
+                  + " IPv4: it gets no virtual IP and is no backend. Add an IPv4 address to its"
+                  + " kubelet's --node-ip, or use an IPv6 virtual IP");
     }
     return seen;
   }
@@ -137,7 +138,9 @@ public final class Gatherer {
     List<IpAddress> addresses = SpecValues.addresses(endpoint.getSpec());
     List<Node> all = sources.nodes.all();
     Map<String, Node> nodes = new TreeMap<>();
-    all.stream().filter(n -> n.matches(labels)).forEach(n -> nodes.put(n.name(), n));
+    all.stream()
+        .filter(n -> n.matches(labels))
+        .forEach(n -> nodes.put(n.name(), n.serving(addresses)));
     Map<Component, DaemonSet> daemonSets = new TreeMap<>();
     sources
         .daemonSets

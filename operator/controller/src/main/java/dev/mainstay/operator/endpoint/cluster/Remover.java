@@ -199,8 +199,15 @@ public final class Remover {
           EndpointReason.LEFT_BEHIND,
           ("data plane removed, but nobody saw %s give the address back. When such a node is"
                   + " back, look with: ip -o addr show | grep ':ms%d'; what is found there goes"
-                  + " with ip addr del.")
-              .formatted(String.join(", ", unconfirmed), seen.allocation().slot()));
+                  + " with ip addr del.%s")
+              .formatted(
+                  String.join(", ", unconfirmed),
+                  seen.allocation().slot(),
+                  seen.hasIpv6()
+                      ? " An IPv6 address has no such label: look for "
+                          + IpAddress.join(", ", seen.addresses())
+                          + "."
+                      : ""));
     }
     List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
     finalizers.remove(FINALIZER);

@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.service.ServiceRules;
 import dev.mainstay.operator.endpoint.service.ServiceTexts;
 import dev.mainstay.operator.endpoint.service.ServiceWish;
 import dev.mainstay.operator.endpoint.service.ServiceWrite;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -73,9 +75,12 @@ public final class ServiceKeeper {
           false);
     }
     String oldest = sources.oldestWithService().orElse(seen.name());
-    ServiceWish wish = ServiceWish.of(seen, removing, oldest, operatorPort);
+
     try {
-      return step(wish, seen.spec().paused(), before);
+      return step(
+          family -> ServiceWish.of(seen, family, removing, oldest, operatorPort),
+          seen.spec().paused(),
+          before);
     } catch (KubernetesClientException e) {
       // A failover must be reported also while etcd elects a leader and requests fail.
       boolean nothingToDo =
@@ -97,8 +102,9 @@ public final class ServiceKeeper {
   }
 
   private synchronized ServiceOutcome step(
-      ServiceWish wish, boolean paused, Optional<Condition> before) {
+      Function<Family, ServiceWish> wishes, boolean paused, Optional<Condition> before) {
     ServiceObjects is = store.read(sources.keptPort());
+    ServiceWish wish = wishes.apply(is.main().family());
     long now = nanos.getAsLong();
     labelledSince =
         is.main().owner() == null ? Optional.empty() : Optional.of(labelledSince.orElse(now));

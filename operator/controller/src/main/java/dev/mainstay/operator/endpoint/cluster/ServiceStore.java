@@ -8,11 +8,13 @@ import dev.mainstay.operator.endpoint.service.Slice;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -62,15 +64,25 @@ public final class ServiceStore {
   /** Needs only rights that the operator always has. */
   ServiceObjects read(Optional<KeptPort> kept) {
     List<EndpointSlice> slices = slices(client);
-    return new ServiceObjects(named(slices, Slice.MAIN), named(slices, Slice.BRIDGE), kept);
+    return new ServiceObjects(
+        named(slices, Slice.MAIN).orElseGet(() -> Slice.missing(family())),
+        named(slices, Slice.BRIDGE).orElse(Slice.MISSING),
+        kept);
   }
 
-  private static Slice named(List<EndpointSlice> slices, String name) {
+  /** The Service has one family, also in a dual-stack cluster. */
+  private Family family() {
+    Service service = client.services().inNamespace(DEFAULT).withName(Slice.MAIN).get();
+    return service != null && service.getSpec().getIpFamilies().contains("IPv6")
+        ? Family.IPV6
+        : Family.IPV4;
+  }
+
+  private static Optional<Slice> named(List<EndpointSlice> slices, String name) {
     return slices.stream()
         .filter(slice -> slice.getMetadata().getName().equals(name))
         .findFirst()
-        .map(Slice::of)
-        .orElse(Slice.MISSING);
+        .map(Slice::of);
   }
 
   /** Where the Endpoints lead. Needs the rights of the chart value kubernetesService.enabled. */
@@ -126,7 +138,8 @@ public final class ServiceStore {
             .addToAnnotations(
                 virtual ? Map.of(Labels.ADDRESSES, IpAddress.join(",", to.addresses())) : Map.of())
             .endMetadata()
-            .withAddressType("IPv4")
+            .withAddressType(
+                to.addresses().stream().anyMatch(a -> a.family() == Family.IPV6) ? "IPv6" : "IPv4")
             .addNewPort()
             .withName(PORT_NAME)
             .withPort(to.port())

@@ -15,6 +15,7 @@ import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
@@ -140,6 +141,10 @@ public record Snapshot(
   /** The virtual IPs, in the order of the spec. */
   public List<IpAddress> addresses() {
     return SpecValues.addresses(spec());
+  }
+
+  public boolean hasIpv6() {
+    return addresses().stream().anyMatch(address -> address.family() == Family.IPV6);
   }
 
   public List<VirtualAddress> virtualIps() {

@@ -12,6 +12,7 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
+import dev.mainstay.operator.vrrp.rollout.Adoption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,11 +39,14 @@ public final class AddressConflicts {
             EndpointReason.NODE_USES_VIRTUAL_IP,
             ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet took it"
                     + " for the node's own. What runs goes on, nothing is changed until that ends."
-                    + " Start that kubelet with --node-ip=<the node's own address>%s.")
+                    + " Start that kubelet with --node-ip=<the node's own address>%s%s.")
                 .formatted(
                     seen.name(),
                     String.join(", ", nodes),
                     field(seen, address),
+                    seen.hasIpv6()
+                        ? ", on a dual-stack node one of each family with a comma between"
+                        : "",
                     placeOfNodeIp(seen.cluster().layout())));
       }
     }
@@ -168,14 +172,15 @@ public final class AddressConflicts {
                             + " kube-vip's port %4$d, and Lease kube-system/plndr-cp-lock does not"
                             + " name that node. If a kube-vip with another Lease manages the"
                             + " address, stop it on all nodes, on %3$s last, and add the address"
-                            + " there at once with ip address add; Mainstay then takes it over. If"
+                            + " there at once with %6$s; Mainstay then takes it over. If"
                             + " no kube-vip manages it: %5$s")
                         .formatted(
                             seen.name(),
                             field(seen, address),
                             node.name(),
                             FormerOwners.KUBE_VIP_PORT,
-                            consent.command(address.toString()))))
+                            consent.command(address.toString()),
+                            Adoption.command(address))))
         .orElse(new Allow());
   }
 

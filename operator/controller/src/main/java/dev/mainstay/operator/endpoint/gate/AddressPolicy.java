@@ -5,6 +5,7 @@ import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.EndpointReason;
@@ -16,6 +17,7 @@ import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks whether a virtual IP is free in this cluster: no other resource, node, pod or Service may
@@ -57,14 +59,26 @@ final class AddressPolicy {
   }
 
   static Verdict isNoNodesAddress(Snapshot seen, VirtualAddress vip) {
+    Optional<String> listing =
+        seen.cluster().nodes().stream()
+            .filter(n -> n.lists(vip.address()))
+            .map(Node::name)
+            .findFirst();
     boolean taken =
-        seen.cluster().nodes().stream().anyMatch(n -> n.lists(vip.address()))
-            || (!seen.served().contains(vip.address()) && isOnlyAddress(seen, vip));
+        listing.isPresent() || (!seen.served().contains(vip.address()) && isOnlyAddress(seen, vip));
+    String mistaken =
+        listing
+            .map(
+                node ->
+                    (" Node %s lists it. If its kubelet took an address that was added by hand, start it"
+                            + " with --node-ip=<the node's own address>.")
+                        .formatted(node))
+            .orElse("");
     return taken
         ? new Reject(
             EndpointReason.ADDRESS_IS_A_NODES,
-            "%s: %s is a node's own address. Choose a free address of the same subnet."
-                .formatted(subject(seen), address(seen, vip)))
+            "%s: %s is a node's own address. Choose a free address of the same subnet.%s"
+                .formatted(subject(seen), address(seen, vip), mistaken))
         : new Allow();
   }
 

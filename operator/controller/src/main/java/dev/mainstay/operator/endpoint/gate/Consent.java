@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +21,12 @@ record Consent(String endpoint, String annotation, List<String> values) {
         annotation,
         Stream.ofNullable(Labels.annotation(seen.endpoint(), annotation))
             .flatMap(text -> Stream.of(text.split("[,\\s]+", -1)))
-            .filter(word -> word.matches("[A-Za-z0-9._=-]{1,32}"))
+            .map(
+                word ->
+                    word.contains(":")
+                        ? IpAddress.parse(word).map(IpAddress::toString).orElse("")
+                        : word)
+            .filter(word -> word.matches("[A-Za-z0-9._=-]{1,32}|[0-9a-f:]{2,39}"))
             .toList());
   }
 

@@ -80,6 +80,10 @@ public final class EndpointPolicy {
   }
 
   private static Verdict noPlace(Snapshot seen, VirtualAddress vip, NodeFacts node) {
+    Optional<String> ipv6 = Ipv6Causes.noPlace(seen, vip, node);
+    if (ipv6.isPresent()) {
+      return new Reject(EndpointReason.NO_INTERFACE_FOR_ADDRESS, ipv6.get());
+    }
     Optional<NodeFacts.Nic> nic = Placement.interfaceFor(node, vip);
     if (nic.isPresent()) {
       return new Reject(

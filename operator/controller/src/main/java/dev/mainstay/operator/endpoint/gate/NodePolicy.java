@@ -23,8 +23,11 @@ final class NodePolicy {
     if (!nowhere.isEmpty()) {
       return new Hold(
           EndpointReason.NODE_LIST_SHRANK,
-          "%s: Node %s names no IPv4 address of type InternalIP any more; nothing is changed until it"
-                  .formatted(EndpointPolicy.subject(seen), String.join(", ", nowhere))
+          "%s: Node %s names no %saddress of type InternalIP any more; nothing is changed until it"
+                  .formatted(
+                      EndpointPolicy.subject(seen),
+                      String.join(", ", nowhere),
+                      seen.hasIpv6() ? "" : "IPv4 ")
               + " does. Look at its kubelet and at the cloud controller, or delete the Node.");
     }
     return missing.isEmpty()

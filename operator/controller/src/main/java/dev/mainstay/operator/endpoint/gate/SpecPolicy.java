@@ -54,9 +54,16 @@ final class SpecPolicy {
     for (VirtualIP vip : entries) {
       String field = "spec.virtualIPs[%d].".formatted(entries.indexOf(vip));
       if (IpAddress.parse(String.valueOf(vip.address()))
-          .filter(address -> address.family() == Family.IPV4)
+          .filter(
+              address ->
+                  address.family() == Family.IPV4 || address.toString().equals(vip.address()))
           .isEmpty()) {
-        verdicts.add(malformed(seen, field + "address", vip.address(), "an IPv4 address"));
+        verdicts.add(
+            malformed(
+                seen,
+                field + "address",
+                vip.address(),
+                "an IPv4 address, or an IPv6 address in the form of RFC 5952"));
       }
       verdicts.add(matches(seen, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
       verdicts.add(matches(seen, field + "preferredNode", vip.preferredNode(), NODE));
@@ -131,8 +138,13 @@ final class SpecPolicy {
             cidr ->
                 new Reject(
                     EndpointReason.ADDRESS_NOT_A_HOSTS,
-                    "ControlPlaneEndpoint %s: %s is the network or broadcast address of the"
-                            .formatted(seen.name(), EndpointPolicy.address(seen, vip))
+                    "ControlPlaneEndpoint %s: %s is the %s of the"
+                            .formatted(
+                                seen.name(),
+                                EndpointPolicy.address(seen, vip),
+                                vip.address().family() == Family.IPV4
+                                    ? "network or broadcast address"
+                                    : "first address, on which routers answer,")
                         + " nodes' subnet (a node has %s). Choose a free address inside of it."
                             .formatted(cidr)))
         .orElse(new Allow());

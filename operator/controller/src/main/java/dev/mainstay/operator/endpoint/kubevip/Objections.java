@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -36,6 +37,9 @@ final class Objections {
               + "spec.failover.preempt is true, but kube-vip has no priorities. Set it to false.");
     }
     for (VirtualAddress vip : seen.virtualIps()) {
+      if (vip.address().family() == Family.IPV6) {
+        return noIpv6(seen, vip);
+      }
       if (vip.preferredNode() != null) {
         return refused(
             "%s%s.preferredNode is set, but kube-vip has no priorities. Leave it out."
@@ -43,6 +47,21 @@ final class Objections {
       }
     }
     return new Allow();
+  }
+
+  /**
+   * kube-vip 1.2.1 cannot skip duplicate address detection (pkg/cluster/service.go). If that finds
+   * another holder, it adds the address again without the check (pkg/arp/arp.go).
+   */
+  private static Verdict noIpv6(Snapshot seen, VirtualAddress vip) {
+    String cause =
+        seen.spec().routed()
+            ? "Mainstay's BGP sessions carry only IPv4 routes"
+            : "kube-vip 1.2.1 cannot move one without a break: it waits for duplicate address detection,"
+                + " which fails while the old holder still answers";
+    return refused(
+        "%s%s.address %s is an IPv6 address, but %s. Use the provider HAProxyKeepalived for it, here or in a second resource."
+            .formatted(subject(seen), field(seen, vip), vip.address(), cause));
   }
 
   private static Verdict leased(Snapshot seen) {

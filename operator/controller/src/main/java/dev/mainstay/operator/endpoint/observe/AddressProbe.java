@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.net.Socket;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether anybody on the node's network has an address. A connection attempt makes the
- * kernel resolve the address, and its ARP table then shows the result, even if a firewall drops the
- * attempt. This needs no raw socket and no capability.
+ * kernel resolve the address, and its table of neighbours then shows the result, even if a firewall
+ * drops the attempt. This needs no raw socket and no capability.
  */
 public final class AddressProbe {
   /**
@@ -69,7 +70,11 @@ public final class AddressProbe {
     }
     boolean answered = answers(address, port);
     // Also after "no route to host": a firewall's refusal (ICMP prohibited) is the same error.
-    String mac = hardwareAddress(arpTable.get(), address).orElse(null);
+    String mac =
+        (address.family() == Family.IPV4
+                ? hardwareAddress(arpTable.get(), address)
+                : Neighbours.hardwareAddress(address))
+            .orElse(null);
     return answered || mac != null ? Use.by(mac) : Use.FREE;
   }
 

@@ -2,9 +2,13 @@ package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.http.HttpConnection;
 import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -61,6 +65,25 @@ final class AnswerPort implements VipWatch.Line {
   public VipWatch.Answer askAndWait() {
     long started = nanos.getAsLong();
     return new VipWatch.Answer(started, answerSince(started));
+  }
+
+  /**
+   * Connecting a UDP socket sends nothing, but makes the kernel choose a route and a source. Only
+   * IPv6 is checked: Linux keeps IPv4 addresses when a link goes down.
+   */
+  @Override
+  public boolean lacksFamily() {
+    if (!(target.getAddress() instanceof Inet6Address)) {
+      return false;
+    }
+    try (var socket = DatagramChannel.open(StandardProtocolFamily.INET6)) {
+      InetAddress source =
+          ((InetSocketAddress) socket.connect(target).getLocalAddress()).getAddress();
+      return source.isLinkLocalAddress()
+          || (source.isLoopbackAddress() && !source.equals(target.getAddress()));
+    } catch (IOException | UnsupportedOperationException e) {
+      return true;
+    }
   }
 
   private Optional<String> answerSince(long started) {

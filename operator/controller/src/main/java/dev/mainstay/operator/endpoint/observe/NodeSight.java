@@ -1,8 +1,10 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +85,17 @@ public record NodeSight(
   /**
    * Whether the node could hold an address. This changes only when {@link #differsFrom} says so.
    */
-  boolean mayHold() {
-    return !silent() && report != null && report.mayHold();
+  boolean mayHold(Family family) {
+    return !silent() && report != null && mayHold(report, family);
+  }
+
+  /** As {@link NodeReport#mayHold}, for one family. A fault of the other one does not count. */
+  public static boolean mayHold(NodeReport report, Family family) {
+    List<NodeReport.Vrrp> instances =
+        report.vrrp().stream().filter(vrrp -> vrrp.address().family() == family).toList();
+    return report.healthyLoadBalancers() > 0
+        && !instances.isEmpty()
+        && instances.stream().allMatch(NodeReport.Vrrp::takesPart);
   }
 
   /**

@@ -88,6 +88,13 @@ public final class OutageTracker {
     return transition;
   }
 
+  /** Begins anew, because this replica cannot see the address for a while. */
+  void forget() {
+    holder = null;
+    firstFailed = null;
+    failed = 0;
+  }
+
   /** In milliseconds; null if it could be wrong by more than a fifth. */
   private static @Nullable Integer measured(long outageNanos, long blindNanos) {
     return blindNanos > outageNanos / 5

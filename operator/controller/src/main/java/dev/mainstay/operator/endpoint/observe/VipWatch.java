@@ -57,6 +57,8 @@ final class VipWatch {
   /** An outage that lasts longer is told before it ends. */
   private static final Duration BRIEF = Duration.ofSeconds(1);
 
+  private static final AddressView NOT_PROBED = new AddressView(null, false, null, null);
+
   /** Ways to reach the virtual IP. None of them throws if there is no answer. */
   interface Line {
     /**
@@ -69,6 +71,9 @@ final class VipWatch {
 
     /** The same, but waits for the answer. That needs no other thread. */
     Answer askAndWait();
+
+    /** Whether this node lacks the address family, so that a missing answer says nothing. */
+    boolean lacksFamily();
   }
 
   /**
@@ -118,7 +123,7 @@ final class VipWatch {
   /** An outage that begins after the last good attempt is brief until then. */
   private long briefUntil;
 
-  private volatile AddressView view = new AddressView(null, false, null, null);
+  private volatile AddressView view = NOT_PROBED;
 
   /**
    * Creates a watch.
@@ -222,6 +227,14 @@ final class VipWatch {
    * and on a busy machine. That is no outage.
    */
   private void accept(Attempt attempt, long now) {
+    if (!attempt.good() && line.lacksFamily()) {
+      tracker.forget();
+      doubtful.clear();
+      view = NOT_PROBED;
+      told = false;
+      next = now + QUESTION_AT_REST.toNanos();
+      return;
+    }
     if (confirmsOutage(attempt)) {
       for (Attempt failed : doubtful) {
         var _ = tracker.accept(failed);

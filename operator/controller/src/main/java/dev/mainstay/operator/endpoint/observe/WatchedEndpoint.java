@@ -32,9 +32,6 @@ final class WatchedEndpoint {
   /** By virtual IP, the nodes that may hold it, the highest priority first. */
   private Map<IpAddress, List<String>> candidates = Map.of();
 
-  /** Nodes that could hold an address now. */
-  private Set<String> fit = Set.of();
-
   /** By virtual IP. Each question needs one, so they are kept until something changes. */
   private volatile Map<IpAddress, Viewpoint> viewpoints = Map.of();
 
@@ -119,12 +116,6 @@ final class WatchedEndpoint {
 
   private void nodeChanged() {
     synchronized (this) {
-      fit =
-          pollers.values().stream()
-              .map(NodePoller::sight)
-              .filter(NodeSight::mayHold)
-              .map(NodeSight::node)
-              .collect(Collectors.toSet());
       judge();
     }
     onChange.run();
@@ -134,8 +125,19 @@ final class WatchedEndpoint {
     Map<IpAddress, Viewpoint> all = new HashMap<>();
     candidates.forEach(
         (address, nodes) ->
-            all.put(address, new Viewpoint(self, nodes.stream().filter(fit::contains).toList())));
+            all.put(
+                address,
+                new Viewpoint(self, nodes.stream().filter(fit(address)::contains).toList())));
     viewpoints = all;
+  }
+
+  /** Nodes that could hold the address now. */
+  private Set<String> fit(IpAddress address) {
+    return pollers.values().stream()
+        .map(NodePoller::sight)
+        .filter(sight -> sight.mayHold(address.family()))
+        .map(NodeSight::node)
+        .collect(Collectors.toSet());
   }
 
   private Viewpoint viewpoint(IpAddress address) {

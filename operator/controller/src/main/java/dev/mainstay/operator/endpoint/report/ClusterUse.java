@@ -123,8 +123,11 @@ public final class ClusterUse {
     return ColdStart.parsed(url(server));
   }
 
-  /** kubeadm's controlPlaneEndpoint has no scheme. */
+  /** kubeadm's controlPlaneEndpoint has no scheme, and without a port also no brackets. */
   private static String url(String server) {
+    if (server.contains(":") && IpAddress.parse(server).isPresent()) {
+      return "https://[" + server + "]";
+    }
     return server.contains("://") ? server : "https://" + server;
   }
 }

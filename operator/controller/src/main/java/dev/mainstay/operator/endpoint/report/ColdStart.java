@@ -2,9 +2,11 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Checks whether the control plane can start after all nodes lost power. A kubelet that reaches its
@@ -42,7 +45,7 @@ public final class ColdStart {
     return of(
         virtualIps,
         seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),
-        seen.nodeAddresses(),
+        seen.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
         seen.view().kubeletServers(),
         seen.surroundings().resolved());
   }
@@ -51,14 +54,14 @@ public final class ColdStart {
    * The condition.
    *
    * @param balancerPort on which HAProxy listens on every node; its pods need a kubelet, too
-   * @param nodes address by node name
+   * @param nodes InternalIPs by node name
    * @param servers by node, the URL in its kubelet.conf; empty text where it cannot be read
    * @param resolved addresses by DNS name
    */
   static Line of(
       Collection<IpAddress> virtualIPs,
       int balancerPort,
-      Map<String, Optional<IpAddress>> nodes,
+      Map<String, List<IpAddress>> nodes,
       Map<String, String> servers,
       Map<String, Set<IpAddress>> resolved) {
     List<String> waiting = new ArrayList<>();
@@ -66,7 +69,7 @@ public final class ColdStart {
     List<String> elsewhere = new ArrayList<>();
     new TreeMap<>(nodes)
         .forEach(
-            (node, address) -> {
+            (node, own) -> {
               Optional<String> host = host(servers.getOrDefault(node, ""));
               Set<IpAddress> targets = host.map(h -> addresses(h, resolved)).orElse(Set.of());
               String named = node + " (" + servers.getOrDefault(node, "") + ")";
@@ -76,9 +79,12 @@ public final class ColdStart {
                   || (port(servers.getOrDefault(node, "")) == balancerPort
                       && targets.stream()
                           .anyMatch(
-                              t -> LOOPBACK.contains(t) || nodes.containsValue(Optional.of(t))))) {
+                              t ->
+                                  LOOPBACK.contains(t)
+                                      || nodes.values().stream()
+                                          .anyMatch(ips -> ips.contains(t))))) {
                 waiting.add(named);
-              } else if (address.filter(targets::contains).isEmpty()
+              } else if (own.stream().noneMatch(targets::contains)
                   && !LOOPBACK.containsAll(targets)) {
                 elsewhere.add(named);
               }
@@ -92,8 +98,12 @@ public final class ColdStart {
                   + " node, there: KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config set-cluster"
                   + " \"$(KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl config view -o"
                   + " jsonpath='{.clusters[0].name}')\" --server=https://<the node's own"
-                  + " address>:6443, then restart the kubelet.")
-              .formatted(String.join(", ", waiting)));
+                  + " address>:6443, then restart the kubelet.%s")
+              .formatted(
+                  String.join(", ", waiting),
+                  virtualIPs.stream().anyMatch(a -> a.family() == Family.IPV6)
+                      ? " Put an IPv6 address in brackets."
+                      : ""));
     }
     if (!unknown.isEmpty()) {
       return Line.unknown(
@@ -134,7 +144,7 @@ public final class ColdStart {
     return servers.stream()
         .flatMap(s -> host(s).stream())
         .filter(h -> literal(h).isEmpty())
-        .collect(java.util.stream.Collectors.toUnmodifiableSet());
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static Optional<String> host(String url) {

@@ -14,11 +14,13 @@ import static dev.mainstay.operator.status.ConditionType.RECONCILING;
 import static dev.mainstay.operator.status.ConditionType.SERVICE_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.STALLED;
 
+import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
@@ -28,6 +30,7 @@ import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,9 +79,12 @@ final class Conditions {
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
                 seen.holders().ports(),
                 was(seen, AVAILABLE))
-            : answering;
+            : LostAddresses.explain(answering, seen, plan);
     put(set, AVAILABLE, available);
-    put(set, FAULT_TOLERANT, FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)));
+    put(
+        set,
+        FAULT_TOLERANT,
+        LostAddresses.explain(FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)), seen, plan));
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
@@ -118,7 +124,13 @@ final class Conditions {
 
   private static Line available(Snapshot seen, EndpointPlan plan, Doubts doubts) {
     Map<IpAddress, AddressView> answers = seen.holders().answers();
-    if (plan.instances().isEmpty() || answers.isEmpty()) {
+    // A replica on a node without IPv6 relies on what the others see of these addresses.
+    List<HolderViews> unprobed =
+        seen.holders().views().stream()
+            .filter(v -> v.address().family() == Family.IPV6 && !answers.containsKey(v.address()))
+            .toList();
+    if (plan.instances().isEmpty()
+        || (answers.isEmpty() && unprobed.stream().allMatch(v -> v.network().isEmpty()))) {
       return Line.unknown("No virtual IP has been probed yet.");
     }
     boolean was = was(seen, AVAILABLE);
@@ -127,7 +139,10 @@ final class Conditions {
             .filter(a -> !a.getValue().answering())
             .filter(a -> !was || lasts(plan, since(a.getValue().downSince(), seen.now())))
             .map(a -> a.getKey())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (!was || lasts(plan, doubts.holder())) {
+      unprobed.stream().filter(v -> v.holder().isEmpty()).forEach(v -> silent.add(v.address()));
+    }
     if (!silent.isEmpty()) {
       return new Line(
           Truth.FALSE,

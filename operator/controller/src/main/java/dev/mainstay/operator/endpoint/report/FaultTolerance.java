@@ -3,7 +3,9 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.EndpointReason;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a node may fail or be taken down without losing a virtual IP.
@@ -79,7 +82,8 @@ public final class FaultTolerance implements AddressSurvival {
     Set<IpAddress> addresses =
         served(
             view.addresses().keySet(),
-            view.nodes().values().stream().flatMap(sight -> sight.fresh(now).stream()).toList());
+            view.nodes().values().stream().flatMap(sight -> sight.fresh(now).stream()).toList(),
+            view.nodes().size());
     if (!view.nodes().isEmpty() && survive(addresses, reports)) {
       return Outlook.SURVIVES;
     }
@@ -126,7 +130,7 @@ public final class FaultTolerance implements AddressSurvival {
   }
 
   private static Line of(Snapshot seen, Map<String, NodeReport> reports) {
-    Set<IpAddress> addresses = served(seen.addresses(), reports.values());
+    Set<IpAddress> addresses = served(seen.addresses(), reports.values(), seen.nodes().size());
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
@@ -143,12 +147,12 @@ public final class FaultTolerance implements AddressSurvival {
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. Add a third node.");
     }
-    if (reports.values().stream().noneMatch(NodeReport::mayHold)) {
+    if (reports.values().stream().noneMatch(FaultTolerance::mayHoldAny)) {
       return new Line(
           Truth.FALSE, EndpointReason.NO_NODE_TO_SPARE, "No node can hold the address now.");
     }
     int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
-    long able = reports.values().stream().filter(NodeReport::mayHold).count();
+    long able = reports.values().stream().filter(FaultTolerance::mayHoldAny).count();
     String counts =
         "%d of %d nodes can hold the address and %d of %d API servers answer"
             .formatted(able, seen.nodes().size(), up, seen.backends());
@@ -192,17 +196,29 @@ public final class FaultTolerance implements AddressSurvival {
 
   /**
    * The addresses that a node runs. One that was refused cannot be lost, so it must not keep people
-   * from taking a node down. If no node runs any, all of them count.
+   * from taking a node down. Neither can one of a family that has failed on all nodes. If none is
+   * left, all of them count.
    */
   private static Set<IpAddress> served(
-      Collection<IpAddress> addresses, Collection<NodeReport> reports) {
+      Collection<IpAddress> addresses, Collection<NodeReport> reports, int nodes) {
     Set<IpAddress> served =
         reports.stream()
             .flatMap(report -> report.vrrp().stream())
             .map(NodeReport.Vrrp::address)
             .filter(addresses::contains)
+            .filter(address -> reports.size() < nodes || !hasFailed(address.family(), reports))
             .collect(Collectors.toSet());
     return served.isEmpty() ? Set.copyOf(addresses) : served;
+  }
+
+  private static boolean hasFailed(Family family, Collection<NodeReport> reports) {
+    return reports.stream()
+        .flatMap(report -> report.vrrp().stream())
+        .noneMatch(vrrp -> vrrp.address().family() == family && vrrp.takesPart());
+  }
+
+  private static boolean mayHoldAny(NodeReport report) {
+    return Stream.of(Family.values()).anyMatch(family -> NodeSight.mayHold(report, family));
   }
 
   /**
@@ -216,9 +232,14 @@ public final class FaultTolerance implements AddressSurvival {
 
   /** A node can hold only the addresses that its own keepalived runs. */
   private static boolean canBeHeld(Set<IpAddress> addresses, Collection<NodeReport> reports) {
-    List<NodeReport> able = reports.stream().filter(NodeReport::mayHold).toList();
+
     return addresses.stream()
-        .allMatch(address -> able.stream().anyMatch(r -> r.vrrp(address).isPresent()));
+        .allMatch(
+            address ->
+                reports.stream()
+                    .anyMatch(
+                        r ->
+                            NodeSight.mayHold(r, address.family()) && r.vrrp(address).isPresent()));
   }
 
   private static List<NodeReport> without(String node, Map<String, NodeReport> reports) {

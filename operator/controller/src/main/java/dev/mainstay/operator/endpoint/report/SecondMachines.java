@@ -48,14 +48,16 @@ final class SecondMachines {
                     seen.reports().values().stream()
                         .noneMatch(report -> report.alsoAnswering().containsKey(address)))
             .toList();
+    String kind = seen.hasIpv6() ? "ARP or NDP" : "ARP";
     return new Line(
         Truth.TRUE,
         EndpointReason.ONE_HOLDER,
         unasked.isEmpty()
-            ? "One node holds each virtual IP, and no other machine answers its ARP probes."
+            ? "One node holds each virtual IP, and no other machine answers its %s probes."
+                .formatted(kind)
             : ("One node holds each virtual IP. Whether a machine that does not report has %s, too,"
-                    + " is not known: the holder's agent sends no ARP probes.")
-                .formatted(IpAddress.join(", ", unasked)));
+                    + " is not known: the holder's agent sends no %s probes.")
+                .formatted(IpAddress.join(", ", unasked), kind));
   }
 
   /** Empty for a node whose own report tells whether it has the address: that is newer. */

@@ -71,7 +71,7 @@ public record Connectivity(
   /** Agents report only interfaces that are up. */
   private static boolean hasLink(NodeFacts.AgentFacts agent, Candidate candidate) {
     return agent.interfaces().stream()
-        .anyMatch(nic -> nic.name().equals(candidate.iface()) && nic.has(candidate.source()));
+        .anyMatch(nic -> nic.name().equals(candidate.iface()) && nic.hasStable(candidate.source()));
   }
 
   public boolean isOffline(String node, IpAddress address) {

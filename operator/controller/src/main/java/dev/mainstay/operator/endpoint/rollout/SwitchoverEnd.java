@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -148,8 +149,12 @@ public final class SwitchoverEnd {
       return refusal(
           in, asked, "which is cordoned and would hand over again at once. Uncordon it first");
     }
+    // A request is not refused while there is an address of the other family to move.
+    Map<IpAddress, Optional<String>> requested = in.requested(asked);
+    boolean moves = requested.values().stream().anyMatch(h -> !h.equals(Optional.of(asked)));
     Optional<IpAddress> offline =
-        in.holders().keySet().stream().filter(candidate.get().offline()::contains).findFirst();
+        (moves ? requested : in.holders())
+            .keySet().stream().filter(candidate.get().offline()::contains).findFirst();
     if (offline.isPresent()) {
       return refusal(
           in,

@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Cause;
@@ -49,6 +50,23 @@ public final class Switchovers {
     public Input {
       holders = new TreeMap<>(holders);
       candidates = List.copyOf(candidates);
+    }
+
+    /**
+     * The holders of the addresses that a request for this node concerns. If the node lacks a
+     * network of only one family, it still gets the addresses of the other.
+     */
+    Map<IpAddress, Optional<String>> requested(String node) {
+      List<Family> lacking =
+          candidates.stream()
+              .filter(c -> c.node().equals(node))
+              .flatMap(c -> c.offline().stream())
+              .filter(holders::containsKey)
+              .map(IpAddress::family)
+              .toList();
+      Map<IpAddress, Optional<String>> rest = new TreeMap<>(holders);
+      rest.keySet().removeIf(address -> lacking.contains(address.family()));
+      return rest.isEmpty() ? holders : rest;
     }
 
     /**
@@ -127,7 +145,8 @@ public final class Switchovers {
           Optional.empty());
     }
     String asked = in.asked().orElse(null);
-    boolean agreed = in.holders().values().stream().allMatch(Optional::isPresent);
+    Map<IpAddress, Optional<String>> requested = asked == null ? Map.of() : in.requested(asked);
+    boolean agreed = requested.values().stream().allMatch(Optional::isPresent);
     if (asked == null) {
       request = null;
     } else if ((request == null || !request.node().equals(asked)) && agreed) {
@@ -136,7 +155,11 @@ public final class Switchovers {
         request = answer.get();
       } else if (known(in, asked)) {
         SwitchoverRun next =
-            run(in, asked, Cause.REQUESTED, address -> !asked.equals(holder(in, address)));
+            run(
+                in,
+                asked,
+                Cause.REQUESTED,
+                address -> requested.containsKey(address) && !asked.equals(holder(in, address)));
         return Decision.begin(
             new SwitchoverStatus(new SwitchoverRequest(asked, Result.Running, null), next), next);
       }

@@ -51,8 +51,7 @@ public final class ServiceRules {
           is.main().belongsTo(wish.name()) || writes.stream().anyMatch(Lead.class::isInstance);
       return new Decision(writes, ours ? ServiceTexts.handedBack() : ServiceTexts.NOT_REQUESTED);
     }
-    Optional<Line> refusal =
-        is.main().ipv4() ? wish.refusal() : Optional.of(ServiceTexts.notIpv4(wish.name()));
+    Optional<Line> refusal = wish.refusal();
     if (refusal.isPresent()) {
       return new Decision(handBack(wish, is, endpoints), refusal.get());
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.service;
 
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -65,12 +66,15 @@ public final class ServiceTexts {
             + " the field from one of the two.");
   }
 
-  static Line notIpv4(String name) {
+  /** {@code service}: the family of the Service, of which the spec has no address. */
+  static Line otherFamily(String name, Family service) {
+    boolean ipv6 = service == Family.IPV6;
     return no(
-        EndpointReason.SERVICE_NOT_IPV4,
+        ipv6 ? EndpointReason.SERVICE_NOT_IPV4 : EndpointReason.SERVICE_NOT_IPV6,
         asks(name)
-            + "Service default/kubernetes has IPv6 addresses, and virtual IPs are IPv4. Remove the"
-            + " field, and leave the Service to the API servers.");
+            + ("Service default/kubernetes takes only %s addresses, and spec.virtualIPs has none. Add"
+                    + " one, or remove the field and leave the Service to the API servers.")
+                .formatted(ipv6 ? "IPv6" : "IPv4"));
   }
 
   static Line operatorNeedsService(String name, int operatorPort, int apiPort) {

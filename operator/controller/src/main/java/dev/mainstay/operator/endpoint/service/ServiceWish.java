@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.service;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.Line;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Set;
  *
  * @param wanted whether the spec asks for the virtual IP; false while the resource is removed
  * @param refusal why it does not get the Service although it asks
- * @param virtualIp the first address with {@code spec.port}
+ * @param virtualIp the first address of the Service's family, with {@code spec.port}
  * @param answers whether that address leads to an API server now
  * @param apiServers the alternative to the virtual IP
  * @param staying virtual IPs that the endpoint goes on serving
@@ -31,15 +32,20 @@ public record ServiceWish(
   /**
    * Reads the wish from a snapshot.
    *
+   * @param family of the Service
    * @param oldest name of the oldest resource that asks for the Service
    * @param operatorPort port on which the operator's replicas look for API servers
    */
-  public static ServiceWish of(Snapshot seen, boolean removing, String oldest, int operatorPort) {
-    List<IpAddress> first = seen.addresses().stream().limit(1).toList();
+  public static ServiceWish of(
+      Snapshot seen, Family family, boolean removing, String oldest, int operatorPort) {
+    List<IpAddress> first =
+        seen.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
     int apiPort = seen.cluster().apiPort();
     Optional<Line> refusal = Optional.empty();
     if (!oldest.equals(seen.name())) {
       refusal = Optional.of(ServiceTexts.taken(seen.name(), oldest));
+    } else if (first.isEmpty()) {
+      refusal = Optional.of(ServiceTexts.otherFamily(seen.name(), family));
     } else if (operatorPort != apiPort) {
       refusal = Optional.of(ServiceTexts.operatorNeedsService(seen.name(), operatorPort, apiPort));
     }
@@ -49,7 +55,7 @@ public record ServiceWish(
         refusal,
         new Destination(first, seen.spec().port()),
         first.stream().anyMatch(address -> answers(seen, address)),
-        new Destination(apiServers(seen.nodes().values(), seen.backendsDown()), apiPort),
+        new Destination(apiServers(seen.nodes().values(), family, seen.backendsDown()), apiPort),
         removing ? List.of() : seen.addresses());
   }
 
@@ -68,13 +74,15 @@ public record ServiceWish(
    * Addresses of the API servers that work. If none seems to, all of them: the operator has just
    * reached one, and an empty Service helps nobody.
    */
-  static List<IpAddress> apiServers(Collection<Node> nodes, Collection<String> down) {
+  static List<IpAddress> apiServers(
+      Collection<Node> nodes, Family family, Collection<String> down) {
     List<IpAddress> working =
-        addresses(nodes.stream().filter(n -> n.ready() && !down.contains(n.name())).toList());
-    return working.isEmpty() ? addresses(nodes) : working;
+        addresses(
+            nodes.stream().filter(n -> n.ready() && !down.contains(n.name())).toList(), family);
+    return working.isEmpty() ? addresses(nodes, family) : working;
   }
 
-  private static List<IpAddress> addresses(Collection<Node> nodes) {
-    return nodes.stream().flatMap(node -> node.internalIp().stream()).toList();
+  private static List<IpAddress> addresses(Collection<Node> nodes, Family family) {
+    return nodes.stream().flatMap(node -> node.internalIp(family).stream()).toList();
   }
 }

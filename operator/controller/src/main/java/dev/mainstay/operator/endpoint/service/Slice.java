@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.service;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param owner the ControlPlaneEndpoint that its label names. An API server that writes the slice
  *     removes the label
  * @param virtual whether Mainstay wrote a virtual IP into it
- * @param ipv4 false if it takes other addresses; its type cannot be changed
+ * @param family of the addresses that it takes; that cannot be changed
  */
-public record Slice(Destination to, @Nullable String owner, boolean virtual, boolean ipv4) {
+public record Slice(Destination to, @Nullable String owner, boolean virtual, Family family) {
   /** Name of the Service, of its Endpoints, and of the slice that API servers write. */
   public static final String MAIN = "kubernetes";
 
@@ -29,7 +30,12 @@ public record Slice(Destination to, @Nullable String owner, boolean virtual, boo
    */
   public static final String BRIDGE = "kubernetes-mainstay";
 
-  public static final Slice MISSING = new Slice(Destination.NONE, null, false, true);
+  public static final Slice MISSING = missing(Family.IPV4);
+
+  /** A slice that does not exist yet, of a Service of this family. */
+  public static Slice missing(Family family) {
+    return new Slice(Destination.NONE, null, false, family);
+  }
 
   /** Reads the object. */
   public static Slice of(EndpointSlice slice) {
@@ -50,7 +56,7 @@ public record Slice(Destination to, @Nullable String owner, boolean virtual, boo
         new Destination(IpAddress.parseAll(addresses), port),
         metadata.getLabels().get(Labels.ENDPOINT),
         metadata.getAnnotations().containsKey(Labels.ADDRESSES),
-        !"IPv6".equals(slice.getAddressType()));
+        "IPv6".equals(slice.getAddressType()) ? Family.IPV6 : Family.IPV4);
   }
 
   /** Whether its label names this ControlPlaneEndpoint. */

@@ -86,6 +86,22 @@ public record NodeFacts(
       return addresses.stream().anyMatch(cidr -> cidr.address().equals(address));
     }
 
+    /** Whether the node can send from this address, and will keep it. */
+    public boolean hasStable(IpAddress address) {
+      return has(address) && !unstable.contains(address);
+    }
+
+    /** Its IPv6 addresses that other networks could reach, stable or not. */
+    public List<IpPrefix> ipv6() {
+      return addresses.stream()
+          .filter(cidr -> cidr.address().family() == Family.IPV6)
+          .filter(
+              cidr ->
+                  !cidr.address().inet().isLinkLocalAddress()
+                      && !cidr.address().inet().isLoopbackAddress())
+          .toList();
+    }
+
     /**
      * Prefix length of the interface's smallest subnet that contains the address; empty if there is
      * none.

@@ -6,9 +6,9 @@ import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The interface on which a node has a virtual IP, and the node's own address there from which it
@@ -69,29 +69,39 @@ public record Placement(String iface, IpAddress source) {
    */
   private static Optional<IpAddress> source(
       NodeFacts node, Nic nic, IpAddress address, Collection<IpAddress> virtualIps) {
-    List<IpPrefix> own =
-        nic.addresses().stream()
-            .filter(cidr -> cidr.address().family() == address.family())
-            .filter(cidr -> !nic.unstable().contains(cidr.address()))
-            .toList();
-    Optional<IpAddress> internal =
-        node.address(address.family()).filter(nic::has).filter(ip -> !nic.unstable().contains(ip));
+    Optional<IpAddress> internal = node.address(address.family()).filter(nic::hasStable);
     if (internal.isPresent()) {
       return internal;
     }
+    // DHCPv6 gives a node its address without a subnet.
+    Stream<IpPrefix> own =
+        address.family() == Family.IPV6
+            ? nic.ipv6().stream()
+            : nic.addresses().stream()
+                .filter(cidr -> !cidr.isHost() && cidr.address().family() == Family.IPV4);
     // Among equal addresses min() returns the first one. The kernel lists the primary address
     // first.
-    return own.stream()
-        // DHCPv6 gives a node its address without a subnet.
-        .filter(
-            cidr ->
-                address.family() == Family.IPV4
-                    ? !cidr.isHost()
-                    : !cidr.address().inet().isLinkLocalAddress())
-        .filter(cidr -> !virtualIps.contains(cidr.address()))
+    return own.filter(cidr -> nic.hasStable(cidr.address()) && !virtualIps.contains(cidr.address()))
         .min(
             Comparator.<IpPrefix, Boolean>comparing(cidr -> !cidr.contains(address))
                 .thenComparing(IpPrefix::isHost))
         .map(IpPrefix::address);
+  }
+
+  /**
+   * Keeps the IPv6 source that a node was given before, so that no configuration changes without
+   * need. The kernel lists the newest IPv6 address first, and drops all of them with the link. An
+   * InternalIP stays the source even while it is missing, because the node needs it back anyway.
+   */
+  Placement keeping(NodeFacts node, Allocation.@Nullable Seat seat) {
+    IpAddress before = seat == null || !seat.iface().equals(iface) ? null : seat.source();
+    if (before == null || before.family() == Family.IPV4) {
+      return this;
+    }
+    boolean usable =
+        node.interfaces().anyMatch(nic -> nic.name().equals(iface) && nic.hasStable(before));
+    return node.addresses().contains(before) || (usable && !node.addresses().contains(source))
+        ? new Placement(iface, before)
+        : this;
   }
 }

@@ -77,8 +77,13 @@ public record VrrpPlan(Allocation allocation, List<Instance> instances) {
     Map<IpAddress, String> preferred = new HashMap<>();
     for (var vip : request.addresses()) {
       Map<String, Placement> places = new TreeMap<>();
+      Allocation.Instance before = previous.instances().get(vip.address());
       for (NodeFacts node : nodes) {
-        request.placement().apply(node, vip).ifPresent(place -> places.put(node.name(), place));
+        Seat seat = before == null ? null : before.seats().get(node.name());
+        request
+            .placement()
+            .apply(node, vip)
+            .ifPresent(place -> places.put(node.name(), place.keeping(node, seat)));
       }
       wanted.put(vip.address(), places);
       if (vip.preferredNode() != null) {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.vrrp.rollout;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.Step.Wait;
 import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
@@ -45,16 +46,27 @@ public final class Adoption {
         String text =
             addresses(s, node) > 0 && !oneHasAll
                 ? "Virtual IP %1$s is on node %2$s, but node %3$s has another one, and keepalived can only"
-                    + " take them over on one node. Add %1$s to node %3$s as well (ip address add),"
+                    + " take them over on one node. Add %1$s to node %3$s as well (%4$s),"
                     + " and it goes on by itself."
                 : "Virtual IP %s is on node %s already. keepalived takes it over there; node %s waits for"
                     + " that.";
         return new Wait(
             EndpointReason.WAITING_FOR_HOLDER,
-            text.formatted(address.getKey(), String.join(", ", address.getValue()), node));
+            text.formatted(
+                address.getKey(),
+                String.join(", ", address.getValue()),
+                node,
+                command(address.getKey())));
       }
     }
     return new WriteConfig(node, Peers.wanted(s, node));
+  }
+
+  /** How a person adds a virtual IP. An IPv6 one must work at once, and never be a source. */
+  public static String command(IpAddress address) {
+    return address.family() == Family.IPV4
+        ? "ip address add"
+        : "ip address add %s dev INTERFACE nodad preferred_lft 0".formatted(address.hostPrefix());
   }
 
   /** Waits if everything is ready, but another program has the address. */

@@ -15,6 +15,9 @@ import java.util.function.Supplier;
 
 /** A virtual IP and the watch of one replica in simulated time. Node a answers from the start. */
 final class SimulatedVip implements VipWatch.Line {
+  /** Whether the replica's node has no address of the family. */
+  boolean withoutFamily;
+
   private static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
 
   /** A question on a new connection that starts at this moment. */
@@ -91,6 +94,11 @@ final class SimulatedVip implements VipWatch.Line {
         watch.ask(now, START.plusNanos(now));
       }
     }
+  }
+
+  @Override
+  public boolean lacksFamily() {
+    return withoutFamily;
   }
 
   @Override

@@ -22,6 +22,24 @@ class VipWatchTest {
     return Duration.ofNanos(random.nextLong(millis * 1_000_000));
   }
 
+  @Test
+  void replicaWhoseNodeLacksTheFamilySeesNoOutage() {
+    // Given
+    vip.pass(MINUTE);
+
+    // When
+    vip.withoutFamily = true;
+    vip.nobody();
+    vip.pass(MINUTE);
+    vip.withoutFamily = false;
+    vip.holder("b");
+    vip.pass(MINUTE);
+
+    // Then
+    assertThat(vip.seen).isEmpty();
+    assertThat(vip.news).as("the first answer, twice").isEqualTo(2);
+  }
+
   /** At any moment, at rest or not. Its length is from 100 ms to 10 s. */
   @RepeatedTest(500)
   void outageIsMeasuredWithinFiftyMilliseconds() {

@@ -100,7 +100,11 @@ class ColdStartTest {
     return ColdStart.of(
         List.of(VIP),
         8443,
-        Map.of("cp-1", IpAddress.parse("192.0.2.11"), "cp-2", IpAddress.parse("192.0.2.12")),
+        Map.of(
+            "cp-1",
+            List.of(IpAddress.of("192.0.2.11")),
+            "cp-2",
+            List.of(IpAddress.of("192.0.2.12"), IpAddress.of("2001:db8::12"))),
         Map.of("cp-1", "https://192.0.2.11:6443", "cp-2", server),
         NAMES);
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.service.ServiceRules.Decision;
 import dev.mainstay.operator.endpoint.service.ServiceRules.History;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -158,20 +159,6 @@ class ServiceRulesTest {
     assertThat(writes(decision)).isEqualTo("Lead:vip");
   }
 
-  @Test
-  void sliceOfIpv6AddressesIsLeftAlone() {
-    // Given
-    var main = new Slice(new Destination(ips("2001:db8::11"), 6443), null, false, false);
-    var is = new ServiceObjects(main, Slice.MISSING, Optional.empty());
-
-    // When
-    Decision decision = ServiceRules.next(wish(true, true), is, main.to(), NEW);
-
-    // Then
-    assertThat(decision.writes()).isEmpty();
-    assertThat(decision.line().reason().text()).isEqualTo("ServiceNotIPv4");
-  }
-
   @ParameterizedTest
   @CsvSource(
       useHeadersInDisplayName = true,
@@ -239,7 +226,7 @@ class ServiceRulesTest {
     String[] parts = text.split("@", -1);
     String owner = parts.length > 1 ? parts[1] : null;
     boolean virtual = owner != null && parts[0].endsWith("ip");
-    return new Slice(Objects.requireNonNull(PLACES.get(parts[0])), owner, virtual, true);
+    return new Slice(Objects.requireNonNull(PLACES.get(parts[0])), owner, virtual, Family.IPV4);
   }
 
   private static String writes(Decision decision) {

@@ -8,8 +8,13 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +31,7 @@ class ServiceWishTest {
   @Test
   void firstAddressIsOfferedButDoesNotAnswerBeforeTheRollOut() {
     // When
-    ServiceWish wish = ServiceWish.of(seen, false, seen.name(), 6443);
+    ServiceWish wish = ServiceWish.of(seen, Family.IPV4, false, seen.name(), 6443);
 
     // Then
     assertThat(wish.wanted()).isTrue();
@@ -47,7 +52,8 @@ class ServiceWishTest {
           """)
   void refusalNamesTheRemedy(String oldest, int operatorPort, String reason, String remedy) {
     // When
-    var refusal = ServiceWish.of(seen, false, oldest, operatorPort).refusal().orElseThrow();
+    var refusal =
+        ServiceWish.of(seen, Family.IPV4, false, oldest, operatorPort).refusal().orElseThrow();
 
     // Then
     assertThat(refusal.reason().text()).isEqualTo(reason);
@@ -68,10 +74,44 @@ class ServiceWishTest {
   void podsGetTheApiServersThatWork(boolean secondReady, String down, String addresses) {
     // When
     List<IpAddress> found =
-        ServiceWish.apiServers(List.of(node(1, true), node(2, secondReady)), List.of(down));
+        ServiceWish.apiServers(
+            List.of(node(1, true), node(2, secondReady)), Family.IPV4, List.of(down));
 
     // Then
     assertThat(IpAddress.join(" ", found)).isEqualTo(addresses);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          SERVICE, VIRTUAL_IPS,             OFFERED,             API_SERVERS,         REFUSAL
+          IPV4,    2001:db8::100 192.0.2.9, 192.0.2.9:6443,      192.0.2.11:6443,
+          IPV6,    192.0.2.9 2001:db8::100, [2001:db8::100]:6443, [2001:db8::11]:6443,
+          IPV6,    192.0.2.9,               no address,          [2001:db8::11]:6443, ServiceNotIPv4
+          IPV4,    2001:db8::100,           no address,          192.0.2.11:6443,     ServiceNotIPv6
+          """)
+  void serviceGetsAddressesOfItsFamily(
+      Family service, String virtualIps, String offered, String apiServers, String refusal) {
+    // Given
+    String entries =
+        Stream.of(virtualIps.split(" "))
+            .map("{address: '%s'}"::formatted)
+            .collect(Collectors.joining(", "));
+    var node =
+        new NodeFacts(
+            "cp-1", List.of(ip("192.0.2.11"), ip("2001:db8::11")), false, Optional.empty());
+    Snapshot both =
+        new SnapshotBuilder(Specs.of("virtualIPs: [" + entries + "]")).nodes(List.of(node)).build();
+
+    // When
+    ServiceWish wish = ServiceWish.of(both, service, false, both.name(), 6443);
+
+    // Then
+    assertThat(wish.virtualIp().text()).isEqualTo(offered);
+    assertThat(wish.apiServers().text()).isEqualTo(apiServers);
+    assertThat(wish.refusal().map(line -> line.reason().text()).orElse(null)).isEqualTo(refusal);
   }
 
   private static Node node(int i, boolean ready) {
