@@ -101,7 +101,7 @@ public final class SnapshotBuilder {
   private static NodeReport reportOf(String node, AgentFacts agent) {
     var nics =
         agent.interfaces().stream()
-            .map(nic -> new NodeReport.Nic(nic.name(), null, nic.addresses()))
+            .map(nic -> new NodeReport.Nic(nic.name(), null, nic.addresses(), nic.unstable()))
             .toList();
     return new NodeReport(node, List.of(), null, Map.of(), nics, agent.listening(), false, null);
   }

@@ -193,7 +193,7 @@ public record Snapshot(
   private static NodeFacts.AgentFacts agent(NodeReport report) {
     return new NodeFacts.AgentFacts(
         report.interfaces().stream()
-            .map(nic -> new NodeFacts.Nic(nic.name(), nic.addresses()))
+            .map(nic -> new NodeFacts.Nic(nic.name(), nic.addresses(), nic.unstable()))
             .toList(),
         report.listening());
   }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
 import java.util.List;
 
@@ -32,7 +33,10 @@ record SteadyInterfaces(List<Nic> steady, List<Nic> newest, int repeats) {
         : new SteadyInterfaces(steady, reported, times);
   }
 
-  /** The interfaces without virtual IPs, because these move between nodes. */
+  /**
+   * The interfaces without virtual IPs, because these move between nodes. Also without unstable
+   * IPv6 addresses and link-local ones, which come and go with every pod.
+   */
   private static List<Nic> own(List<Nic> nics) {
     return nics.stream()
         .map(
@@ -40,7 +44,13 @@ record SteadyInterfaces(List<Nic> steady, List<Nic> newest, int repeats) {
                 new Nic(
                     nic.name(),
                     nic.mac(),
-                    nic.addresses().stream().filter(a -> !a.isHost()).toList()))
+                    nic.addresses().stream()
+                        .filter(a -> !a.isHost() && !nic.unstable().contains(a.address()))
+                        .filter(
+                            a ->
+                                a.address().family() == Family.IPV4
+                                    || !a.address().inet().isLinkLocalAddress())
+                        .toList()))
         .filter(nic -> !nic.addresses().isEmpty())
         .toList();
   }

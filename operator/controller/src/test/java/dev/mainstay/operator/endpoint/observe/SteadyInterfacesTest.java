@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.Nic;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,20 @@ class SteadyInterfacesTest {
   private static SteadyInterfaces next(SteadyInterfaces before, int times, List<Nic> report) {
     return Collections.nCopies(times, report).stream()
         .reduce(before, SteadyInterfaces::next, (a, b) -> b);
+  }
+
+  @Test
+  void addressThatIsTentativeAfterALinkFlapChangesNothing() {
+    // Given
+    List<Nic> stable = List.of(new Nic("eth0", null, prefixes("192.0.2.11/24", "fd00::11/64")));
+    var tentative =
+        new Nic("eth0", null, stable.getFirst().addresses(), List.of(IpAddress.of("fd00::11")));
+
+    // When
+    SteadyInterfaces after = SteadyInterfaces.NONE.next(stable).next(List.of(tentative));
+
+    // Then
+    assertThat(after.steady()).isEqualTo(stable);
   }
 
   private static List<Nic> nics(String... addresses) {
