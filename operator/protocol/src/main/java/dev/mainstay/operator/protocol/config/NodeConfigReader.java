@@ -116,7 +116,7 @@ final class NodeConfigReader {
     return new Vrrp(
         address,
         setting(block, "interface").word(1),
-        first(block.stream(), line -> line.word(1).equals("dev")).word(4),
+        first(block.stream(), line -> line.word(3).equals("label")).word(4),
         number(setting(block, "virtual_router_id").word(1)),
         number(setting(block, "priority").word(1)),
         setting(block, "nopreempt").equals(Line.NONE)

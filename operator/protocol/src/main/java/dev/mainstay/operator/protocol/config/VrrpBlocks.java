@@ -108,7 +108,7 @@ final class VrrpBlocks {
 
   /** A single node keeps its virtual IP in any case, because no other node could serve it. */
   private static boolean tracksSource(Vrrp vrrp) {
-    return !vrrp.peers().isEmpty() && vrrp.source().family() == Family.IPV4;
+    return !vrrp.peers().isEmpty();
   }
 
   private static ConfigWord sourceFile(IpAddress source) {
@@ -130,6 +130,11 @@ final class VrrpBlocks {
           file.line(word("advert_int"), centis(vrrp.intervalMillis()));
           file.line(word("unicast_src_ip"), address(vrrp.source()));
           file.line(word("check_unicast_src"));
+          if (isIpv6(vrrp)) {
+            // keepalived sends with 255 by itself only over IPv4. The peers would drop every
+            // advertisement, and each node would hold the address.
+            file.line(word("unicast_ttl 255"));
+          }
           peers(vrrp);
           file.block(
               () ->
@@ -137,7 +142,9 @@ final class VrrpBlocks {
                       host(vrrp.address()),
                       word("dev"),
                       networkInterface(vrrp.nic()),
-                      label(vrrp.label())),
+                      label(vrrp.label()),
+                      // The kernel never chooses a deprecated address as a source.
+                      isIpv6(vrrp) ? word("preferred_lft 0") : word("")),
               word("virtual_ipaddress"));
           track(word("track_script"), script);
           track(
@@ -172,6 +179,10 @@ final class VrrpBlocks {
   }
 
   private static ConfigWord loopback(Vrrp vrrp) {
-    return vrrp.source().family() == Family.IPV4 ? word("127.0.0.1") : word("::1");
+    return isIpv6(vrrp) ? word("::1") : word("127.0.0.1");
+  }
+
+  private static boolean isIpv6(Vrrp vrrp) {
+    return vrrp.address().family() == Family.IPV6;
   }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param speaksVrrp whether any program on the node does, including programs that do not belong to
  *     Mainstay
  * @param woken by virtual IP, how many clients the node woke when it got the address the last time
- * @param alsoAnswering by virtual IP that the node has and sends ARP probes for, the hardware
- *     addresses of other machines that keep answering them
+ * @param alsoAnswering by virtual IP that the node has and sends probes for, the hardware addresses
+ *     of other machines that keep answering them
  * @param excluded nodes whose API server this node does not use, because it has the data of another
  *     cluster
  */
