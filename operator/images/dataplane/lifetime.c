@@ -33,20 +33,29 @@ static void append(struct request *request, unsigned short type, const void *val
 }
 
 /*
- * Returns 1 if the interface has the address. The kernel treats a request to change a missing IPv4 address as one to
+ * Returns 1 if the interface has the address. The kernel treats a request to change a missing address as one to
  * add it, and keepalived may remove the address just after we have looked. So the request also asks to join the
  * address as a multicast group. The kernel ignores that for an address that exists, and refuses it for a new one.
+ * An existing IPv6 address shows the flag "autojoin" afterwards, which has no effect.
  */
-static int change(int fd, struct in_addr address, const char *interface, uint32_t seconds) {
+static int change(int fd, const char *text, const char *interface, uint32_t seconds) {
+  int ipv6 = strchr(text, ':') != NULL;
+  unsigned char family = ipv6 ? AF_INET6 : AF_INET;
+  unsigned char address[sizeof(struct in6_addr)];
+  size_t size = ipv6 ? sizeof(struct in6_addr) : sizeof(struct in_addr);
+  if (inet_pton(family, text, address) != 1) {
+    return 0;
+  }
   struct request request = {
       .header = {.nlmsg_len = NLMSG_LENGTH(sizeof request.address),
                  .nlmsg_type = RTM_NEWADDR,
                  .nlmsg_flags = NLM_F_REQUEST | NLM_F_REPLACE | NLM_F_ACK},
-      .address = {.ifa_family = AF_INET, .ifa_prefixlen = 32, .ifa_index = if_nametoindex(interface)}};
-  uint32_t flags = IFA_F_MCAUTOJOIN;
-  struct ifa_cacheinfo lifetime = {.ifa_prefered = seconds, .ifa_valid = seconds};
+      .address = {.ifa_family = family, .ifa_prefixlen = 8 * size, .ifa_index = if_nametoindex(interface)}};
+  /* An IPv6 address stays deprecated, so that the kernel never chooses it as a source. */
+  uint32_t flags = IFA_F_MCAUTOJOIN | (ipv6 ? IFA_F_NODAD : 0);
+  struct ifa_cacheinfo lifetime = {.ifa_prefered = ipv6 ? 0 : seconds, .ifa_valid = seconds};
   uint8_t protocol = strcmp(interface, "lo") == 0 ? 0 : KEEPALIVED_PROTOCOL; /* a change would erase it */
-  append(&request, IFA_LOCAL, &address, sizeof address);
+  append(&request, IFA_LOCAL, address, size);
   append(&request, IFA_FLAGS, &flags, sizeof flags);
   append(&request, IFA_CACHEINFO, &lifetime, sizeof lifetime);
   append(&request, IFA_PROTO, &protocol, sizeof protocol);
@@ -69,14 +78,12 @@ void renew_addresses(const char *configuration, int forever) {
   }
   int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
   uint32_t seconds = FOREVER;
-  char line[512], text[INET_ADDRSTRLEN], interface[IF_NAMESIZE];
-  struct in_addr address;
+  char line[512], text[INET6_ADDRSTRLEN], interface[IF_NAMESIZE];
   /* The lifetime stands before the addresses, and all of them stand in the comments at the top. */
   for (int i = 0; i < MAX_ADDRESSES && fgets(line, sizeof line, file) != NULL && line[0] == '#';) {
     sscanf(line, "# mainstay lifetime seconds=%u", &seconds);
-    if (sscanf(line, "# mainstay instance address=%15[0-9.]/32 interface=%15s", text, interface) == 2 &&
-        inet_pton(AF_INET, text, &address) == 1) {
-      if (now.tv_sec >= due[i] && change(fd, address, interface, forever ? FOREVER : seconds)) {
+    if (sscanf(line, "# mainstay instance address=%45[0-9a-f.:]/%*u interface=%15s", text, interface) == 2) {
+      if (now.tv_sec >= due[i] && change(fd, text, interface, forever ? FOREVER : seconds)) {
         due[i] = now.tv_sec + RENEW_SECONDS;
       }
       i++;

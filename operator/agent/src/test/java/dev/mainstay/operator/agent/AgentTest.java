@@ -424,31 +424,24 @@ class AgentTest {
   }
 
   @Test
-  void ipv6AddressIsNamedOnceAndGetsNothingThatNeedsIpv4() throws IOException {
+  void adoptedIpv6AddressIsNeverASourceAndIsAnnounced() throws IOException {
     // Given
     node.add("2001:db8::100/64", "eth0");
-    node.answers.put("127.0.0.1:9441/status", "HTTP/1.1 200 OK\r\n\r\n{}");
     var both =
         ConfigBuilder.keepalived(
-                vrrp("192.0.2.100", "eth0", 254), vrrp("2001:db8::100", "eth0", 254))
-            .redirecting();
+            vrrp("192.0.2.100", "eth0", 254), vrrp("2001:db8::100", "eth0", 254));
+    Files.writeString(vip.resolve("cp-1.conf"), both.of("cp-1", 1).text());
 
     // When
-    for (int generation = 1; generation <= 2; generation++) {
-      Files.writeString(vip.resolve("cp-1.conf"), both.of("cp-1", generation).text());
-      rounds(1);
-    }
+    rounds(1);
 
     // Then
-    assertThat(node.log)
-        .filteredOn(line -> line.contains("2001:db8::"))
-        .singleElement()
-        .asString()
-        .startsWith("2001:db8::100 is an IPv6 address, so it gets no");
     assertThat(node.done)
-        .anyMatch(c -> c.contains("192.0.2.100 . 6443"))
-        .noneMatch(c -> c.contains("2001:db8::"));
-    assertThat(agent.round().report().held()).containsExactly(ip("2001:db8::100"));
+        .containsSubsequence(
+            "ip addr replace 2001:db8::100/128 dev lo valid_lft 10 nodad preferred_lft 0",
+            "ip addr del 2001:db8::100/64 dev eth0",
+            "ip addr replace 2001:db8::100/128 dev eth0 nodad preferred_lft 0",
+            "advertise 2001:db8::100 on eth0");
   }
 
   /** All times of the rules come from a clock that never jumps. */

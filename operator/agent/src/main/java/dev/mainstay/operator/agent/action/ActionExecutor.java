@@ -5,6 +5,8 @@ import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +24,18 @@ public record ActionExecutor(Host machine) {
   private void carryOut(Action action) {
     switch (action) {
       case Action.Lend lend -> lend(lend);
-      case Action.Add add -> ip("replace", add.prefix().toString(), add.nic(), add.options());
-      case Action.Announce announce -> announce(announce);
+      case Action.Add add -> add("replace", add.prefix(), add.nic(), add.options());
+      case Action.Announce(IpAddress address, String nic) -> {
+        try {
+          announce(address, nic);
+        } catch (IOException e) {
+          machine.log("%s cannot be announced on %s: %s".formatted(address, nic, e.getMessage()));
+        }
+      }
       case Action.Return back ->
           machine.node().run("ip", "addr", "del", host(back.address()), "dev", "lo");
       case Action.Settle(Vip vip) -> {
-        if (ip("add", host(vip.address()), vip.nic(), List.of())) {
+        if (add("add", vip.address().hostPrefix(), vip.nic(), List.of())) {
           ip("del", host(vip.address()), "lo", List.of());
         }
       }
@@ -40,21 +48,37 @@ public record ActionExecutor(Host machine) {
 
   private void lend(Action.Lend lend) {
     String seconds = Integer.toString(lend.seconds());
-    ip(
+    add(
         "replace",
-        host(lend.address()),
+        lend.address().hostPrefix(),
         "lo",
-        List.of("valid_lft", seconds, "preferred_lft", seconds));
+        lend.address().family() == Family.IPV4
+            ? List.of("valid_lft", seconds, "preferred_lft", seconds)
+            : List.of("valid_lft", seconds));
+  }
+
+  /**
+   * An IPv6 address works at once, and is deprecated, so the kernel never chooses it as a source.
+   */
+  private boolean add(String verb, IpPrefix prefix, String nic, List<String> options) {
+    List<String> all = new ArrayList<>(options);
+    if (prefix.address().family() == Family.IPV6) {
+      all.addAll(List.of("nodad", "preferred_lft", "0"));
+    }
+    return ip(verb, prefix.toString(), nic, all);
   }
 
   /** arping can wait only for whole seconds between two packets, so we call it several times. */
-  private void announce(Action.Announce announce) {
-    String address = announce.address().toString();
+  private void announce(IpAddress address, String nic) throws IOException {
     for (int i = 0; i < ANNOUNCEMENTS; i++) {
       if (i > 0) {
         machine.time().sleep(PAUSE_MILLIS);
       }
-      machine.node().run("arping", "-U", "-q", "-c", "1", "-I", announce.nic(), address);
+      switch (address.family()) {
+        case IPV4 ->
+            machine.node().run("arping", "-U", "-q", "-c", "1", "-I", nic, address.toString());
+        case IPV6 -> machine.node().advertise(nic, address);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.action.Action;
+import dev.mainstay.operator.agent.action.Action.Add;
 import dev.mainstay.operator.agent.action.Action.Announce;
 import dev.mainstay.operator.agent.action.Action.Lend;
 import dev.mainstay.operator.agent.action.Action.Log;
@@ -10,6 +11,7 @@ import dev.mainstay.operator.agent.action.AddressSelection.Copies;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -37,13 +39,13 @@ public final class Adoption {
     return adopted.stream().filter(snapshot::lends).toList();
   }
 
-  /** IPv4 virtual IPs of a new configuration that keepalived does not run yet. */
+  /** Virtual IPs of a new configuration that keepalived does not run yet. */
   public static List<Vip> unknown(AgentConfig candidate, NodeSnapshot snapshot) {
     if (candidate.awaits() || !candidate.isKeepalived()) {
       return List.of();
     }
     AgentConfig known = snapshot.waiting() ? AgentConfig.NONE : snapshot.active();
-    return candidate.ipv4().vips().stream().filter(vip -> !known.has(vip)).toList();
+    return candidate.all().vips().stream().filter(vip -> !known.has(vip)).toList();
   }
 
   private static List<Vip> found(AgentConfig candidate, NodeSnapshot snapshot) {
@@ -72,8 +74,21 @@ public final class Adoption {
     List<Vip> found = found(candidate, snapshot);
     List<Vip> all = new ArrayList<>(adopted);
     List<Action> actions = new ArrayList<>();
+    for (Vip vip : unknown(candidate, snapshot)) {
+      if (!found.contains(vip) && isTentative(snapshot, vip)) {
+        // It would stay unusable, because keepalived cannot add the address a second time.
+        actions.add(
+            new Remove(
+                new Copies(vip.address(), null), "it has not passed duplicate address detection"));
+      }
+    }
     for (Vip vip : found) {
       actions.add(new Lend(vip.address(), SECONDS));
+      if (isIpv6(vip)) {
+        // An interface has an IPv6 address only once, so keepalived could not add its own form.
+        actions.add(new Remove(new Copies(vip.address(), vip), "it gets the prefix length 128"));
+        actions.add(new Add(vip.address().hostPrefix(), vip.nic(), List.of()));
+      }
       actions.add(new Announce(vip.address(), vip.nic()));
       actions.add(
           new Log(
@@ -85,6 +100,14 @@ public final class Adoption {
     }
     adopted = List.copyOf(all);
     return actions;
+  }
+
+  private static boolean isTentative(NodeSnapshot snapshot, Vip vip) {
+    return snapshot.links().stream().anyMatch(link -> link.tentative().contains(vip.address()));
+  }
+
+  private static boolean isIpv6(Vip vip) {
+    return vip.address().family() == Family.IPV6;
   }
 
   /**
@@ -101,6 +124,11 @@ public final class Adoption {
         actions.add(new Return(vip.address()));
       } else if (!elsewhere.test(vip)) {
         actions.add(new Lend(vip.address(), SECONDS));
+        if (isIpv6(vip) && !snapshot.has(vip)) {
+          // The kernel answers no solicitation for an address on lo. A neighbour that waits for an
+          // answer accepts this instead.
+          actions.add(new Announce(vip.address(), vip.nic()));
+        }
       }
     }
     adopted = adopted.stream().filter(vip -> !snapshot.state(vip).holds()).toList();

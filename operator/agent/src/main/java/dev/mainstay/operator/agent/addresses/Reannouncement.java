@@ -31,7 +31,7 @@ public final class Reannouncement {
       return List.of();
     }
     List<Action> actions = new ArrayList<>();
-    for (Vip vip : snapshot.active().ipv4().vips()) {
+    for (Vip vip : snapshot.active().all().vips()) {
       if (!vip.routed() && snapshot.state(vip).holds()) {
         actions.add(
             new Log(

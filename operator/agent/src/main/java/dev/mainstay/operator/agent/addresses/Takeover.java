@@ -37,7 +37,7 @@ public final class Takeover {
         snapshot.active().isKeepalived() ? snapshot.active().graceMillis() / 1000 + 2 : LEASED;
     // A node in state FAULT must not get the address, and a holder has it.
     lent =
-        snapshot.active().ipv4().takes().stream()
+        snapshot.active().all().takes().stream()
             .filter(vip -> snapshot.state(vip).waits())
             .toList();
     List<Action> actions = new ArrayList<>();

@@ -9,6 +9,7 @@ import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,12 +17,19 @@ import java.util.regex.Pattern;
 /**
  * Text for nftables that counts the VRRP advertisements of the other nodes. Java cannot open a raw
  * socket. The rule comes after those of a firewall, so it counts what keepalived would receive.
+ *
+ * @param instances all of that family
  */
-public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
+public record VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
   private static final Pattern HEARD = Pattern.compile("packets [1-9]");
 
   public String name() {
     return "mainstay_" + slot.number() + "_vrrp";
+  }
+
+  /** As nft names the family of the table. */
+  public ConfigWord tableFamily() {
+    return family == Family.IPV4 ? word("ip") : word("ip6");
   }
 
   private ConfigWord table() {
@@ -30,8 +38,8 @@ public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
 
   public String create() {
     var file = new ConfigWriter();
-    file.line(word("table ip"), table());
-    file.line(word("delete table ip"), table());
+    file.line(word("table"), tableFamily(), table());
+    file.line(word("delete table"), tableFamily(), table());
     file.block(
         () -> {
           file.block(() -> {}, word("counter heard"));
@@ -42,16 +50,19 @@ public record VrrpCounters(PortSlot slot, List<Vrrp> instances) {
               },
               word("chain input"));
         },
-        word("table ip"),
+        word("table"),
+        tableFamily(),
         table());
     return file.text();
   }
 
   /** The second byte of an advertisement is the router id; the first one ends with its type, 1. */
-  private static void count(ConfigWriter file, Vrrp vrrp) {
+  private void count(ConfigWriter file, Vrrp vrrp) {
     for (IpAddress peer : vrrp.peers()) {
       file.line(
-          word("ip protocol 112 ip saddr"),
+          family == Family.IPV4
+              ? word("ip protocol 112 ip saddr")
+              : word("meta l4proto 112 ip6 hoplimit 255 ip6 saddr"),
           address(peer),
           word("@th,4,4 1 @th,8,8"),
           whole(vrrp.routerId()),

@@ -3,34 +3,43 @@ package dev.mainstay.operator.agent.addresses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Listens for VRRP advertisements of the other nodes until it is closed. */
 public final class VrrpListener implements AutoCloseable {
   private final Node node;
-  private final VrrpCounters counters;
-  private final boolean works;
+
+  /** A table for each family of the instances, unless the kernel has refused it. */
+  private final List<VrrpCounters> tables = new ArrayList<>();
 
   public VrrpListener(Machine machine, List<Vrrp> instances) {
     this.node = machine.node();
-    this.counters = new VrrpCounters(machine.slot(), instances);
-    this.works = node.run(List.of("nft", "-f", "-"), counters.create()).ok();
+    for (Family family : Family.values()) {
+      List<Vrrp> own = instances.stream().filter(v -> v.address().family() == family).toList();
+      var counters = new VrrpCounters(machine.slot(), family, own);
+      if (!own.isEmpty() && node.run(List.of("nft", "-f", "-"), counters.create()).ok()) {
+        tables.add(counters);
+      }
+    }
   }
 
   /** False if the kernel does not allow it. */
   boolean works() {
-    return works;
+    return !tables.isEmpty();
   }
 
   public boolean heard() {
-    return works
-        && VrrpCounters.heard(node.run("nft", "list", "table", "ip", counters.name()).text());
+    return tables.stream().anyMatch(table -> VrrpCounters.heard(nft("list", table)));
   }
 
   @Override
   public void close() {
-    if (works) {
-      node.run("nft", "delete", "table", "ip", counters.name());
-    }
+    tables.forEach(table -> nft("delete", table));
+  }
+
+  private String nft(String verb, VrrpCounters table) {
+    return node.run("nft", verb, "table", table.tableFamily().text(), table.name()).text();
   }
 }

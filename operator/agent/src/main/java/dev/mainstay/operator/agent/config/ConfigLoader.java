@@ -5,7 +5,6 @@ import dev.mainstay.operator.agent.addresses.Adoption;
 import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.Takeover;
 import dev.mainstay.operator.agent.node.AgentConfig;
-import dev.mainstay.operator.agent.node.Ipv4Only;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
@@ -71,7 +70,6 @@ public final class ConfigLoader {
     this.adoption = adoption;
     this.takeover = takeover;
     this.seen = files.activeText();
-    Ipv4Only.notices(AgentConfig.NONE, files.active()).forEach(machine.log());
   }
 
   /** Why the newest text is not in force; empty text if it is. */
@@ -119,9 +117,7 @@ public final class ConfigLoader {
         return false;
       }
       executor.carryOut(adoption.begin(candidate, snapshot.get()));
-      AgentConfig before = files.active();
       files.accept();
-      Ipv4Only.notices(before, candidate).forEach(machine.log());
       takeover.end();
       machine.log(
           "generation %d (%s) accepted".formatted(candidate.generation(), candidate.hash()));

@@ -60,7 +60,7 @@ public record AddressBridge(int slot) {
   /** In the other direction, the node with the highest priority answers for each address. */
   public static List<Action> untilKeepalivedStarts(AgentConfig active) {
     List<Action> actions = new ArrayList<>();
-    for (Vip vip : active.ipv4().vips()) {
+    for (Vip vip : active.all().vips()) {
       int priority = active.all().vrrp(vip.address()).map(Vrrp::priority).orElse(0);
       if (priority == Vrrp.TOP_PRIORITY) {
         actions.add(new Lend(vip.address(), START_SECONDS));

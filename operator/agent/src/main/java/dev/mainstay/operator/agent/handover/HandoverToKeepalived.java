@@ -45,7 +45,7 @@ public final class HandoverToKeepalived {
     if (!active.equals(awaited)) {
       end();
       awaited = active;
-      listener = new VrrpListener(machine, active.ipv4().vrrp());
+      listener = new VrrpListener(machine, active.all().vrrp());
     }
     // Listening starts a process. So while the other program is there, once a second is enough.
     boolean managed = managed(active);
@@ -81,7 +81,7 @@ public final class HandoverToKeepalived {
    */
   private boolean answersArp(AgentConfig active) {
     boolean free = false;
-    for (Vrrp vrrp : active.ipv4().vrrp()) {
+    for (Vrrp vrrp : active.all().vrrp()) {
       Neighbours answers = holders.neighbours(vrrp);
       if (!answers.owners().isEmpty()) {
         return true;

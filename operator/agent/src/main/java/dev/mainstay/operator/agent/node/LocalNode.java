@@ -2,26 +2,23 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
+import dev.mainstay.operator.agent.kernel.NeighbourDiscovery;
 import dev.mainstay.operator.agent.kernel.NftRules;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The node on which this process runs. */
 public final class LocalNode implements Node {
@@ -31,11 +28,6 @@ public final class LocalNode implements Node {
   private static final int KILLED = 128 + 9;
 
   private static final int CONNECT_MILLIS = 200;
-
-  /** Neighbours answer ARP within a millisecond; the rest is for a busy machine. */
-  private static final int ARP_MILLIS = 150;
-
-  private static final Pattern ARP_REPLY = Pattern.compile(" from \\S+ \\[([0-9A-Fa-f:]+)]");
 
   /** No command of nft. */
   private static final String END = "mainstay";
@@ -88,7 +80,7 @@ public final class LocalNode implements Node {
     }
   }
 
-  private static String text(Process process) throws IOException {
+  static String text(Process process) throws IOException {
     try (var output = process.getInputStream()) {
       return new String(output.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -146,44 +138,16 @@ public final class LocalNode implements Node {
   @Override
   public Map<IpAddress, List<String>> neighbours(
       String nic, IpAddress source, List<IpAddress> addresses) {
-    Map<IpAddress, Process> questions = new LinkedHashMap<>();
-    Map<IpAddress, List<String>> answers = new HashMap<>();
-    try {
-      for (IpAddress address : addresses) {
-        String[] command = {
-          "arping", "-b", "-c", "1", "-I", nic, "-s", source.toString(), address.toString()
-        };
-        questions.put(address, new ProcessBuilder(command).redirectErrorStream(true).start());
-      }
-      Thread.sleep(ARP_MILLIS);
-      for (Map.Entry<IpAddress, Process> question : questions.entrySet()) {
-        // It would wait for a whole second. Now it prints what it has. Process.destroy() would
-        // close its output.
-        question.getValue().toHandle().destroy();
-        String output = text(question.getValue());
-        if (!output.contains("Sent 1 ")) {
-          return Map.of(); // this machine is too busy to know anything
-        }
-        answers.put(question.getKey(), macs(output));
-      }
-      return answers;
-    } catch (IOException e) {
-      return Map.of(); // as if nobody had answered
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Map.of();
-    } finally {
-      questions.values().forEach(Process::destroyForcibly);
-    }
+    return source.family() == Family.IPV4
+        ? NeighbourQuestions.arping(nic, source, addresses)
+        : NeighbourQuestions.solicit(nic, addresses);
   }
 
-  private static List<String> macs(String output) {
-    List<String> macs = new ArrayList<>();
-    Matcher reply = ARP_REPLY.matcher(output);
-    while (reply.find()) {
-      macs.add(reply.group(1).toLowerCase(Locale.ROOT));
+  @Override
+  public void advertise(String nic, IpAddress address) throws IOException {
+    try (var discovery = new NeighbourDiscovery()) {
+      discovery.advertise(nic, address);
     }
-    return macs;
   }
 
   @Override
@@ -219,12 +183,14 @@ public final class LocalNode implements Node {
   @Override
   public boolean speaksVrrp() {
     var found = new AtomicBoolean();
-    ProcNet.read(
-        Path.of("/proc/net/raw"),
-        line -> {
-          found.set(ProcNet.speaksVrrp(line));
-          return !found.get();
-        });
+    for (String file : List.of("/proc/net/raw", "/proc/net/raw6")) {
+      ProcNet.read(
+          Path.of(file),
+          line -> {
+            found.compareAndSet(false, ProcNet.speaksVrrp(line));
+            return !found.get();
+          });
+    }
     return found.get();
   }
 }

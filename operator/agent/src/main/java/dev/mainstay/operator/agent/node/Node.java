@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +44,16 @@ public interface Node {
   List<Link> links();
 
   /**
-   * Asks the neighbours by ARP who has the addresses.
+   * Asks the neighbours by ARP or neighbour discovery who has the addresses, which are of the
+   * source's family.
    *
    * @param source this node's address on the interface
    * @return hardware addresses by IP address, without those of this node
    */
   Map<IpAddress, List<String>> neighbours(String nic, IpAddress source, List<IpAddress> addresses);
+
+  /** Tells the neighbours once that this node has an IPv6 address. Needs NET_RAW. */
+  void advertise(String nic, IpAddress address) throws IOException;
 
   /**
    * Sends an HTTP request and returns the complete answer with its headers; empty text if there is

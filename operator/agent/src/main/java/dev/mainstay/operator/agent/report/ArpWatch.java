@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Finds other machines that answer for a virtual IP of this node. They may report nothing: a node
  * whose processes were killed, or a machine outside the cluster.
  *
- * <p>Only the holder asks. On another node, a reply would change the kernel's own ARP entry, and
- * could send that node's clients to the wrong machine.
+ * <p>Only the holder asks. On another node, a reply would change the kernel's own neighbour entry,
+ * and could send that node's clients to the wrong machine.
  */
 public final class ArpWatch {
   /** Rounds come once a second, and more often while something changes. */
@@ -57,16 +56,12 @@ public final class ArpWatch {
   /**
    * Takes the replies to the last probes, and sends the next ones.
    *
-   * @param ipv4 whether a virtual IP can be asked for by ARP
    * @param millis a clock that never jumps
    * @return see {@link NodeReport#alsoAnswering}
    */
-  public Map<IpAddress, List<String>> next(
-      NodeReport report, Predicate<IpAddress> ipv4, long millis) {
+  public Map<IpAddress, List<String>> next(NodeReport report, long millis) {
     List<NodeReport.Vrrp> held =
-        report.vrrp().stream()
-            .filter(vrrp -> vrrp.present() && !vrrp.routed() && ipv4.test(vrrp.address()))
-            .toList();
+        report.vrrp().stream().filter(vrrp -> vrrp.present() && !vrrp.routed()).toList();
     probes.keySet().retainAll(held.stream().map(NodeReport.Vrrp::address).toList());
     if (!held.isEmpty()) {
       arp.replies().forEach(this::take);

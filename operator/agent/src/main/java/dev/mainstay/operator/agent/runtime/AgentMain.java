@@ -141,7 +141,7 @@ public final class AgentMain {
     workers.roundBegins();
     try {
       Agent.Findings found = agent.round();
-      var others = arp.next(found.report(), machine.files().active().ipv4()::has, clock.millis());
+      var others = arp.next(found.report(), clock.millis());
       NodeReport report = deadConnections.after(found).withAlsoAnswering(others);
       pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {

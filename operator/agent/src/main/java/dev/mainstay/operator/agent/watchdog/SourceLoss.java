@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +16,21 @@ import java.util.TreeMap;
  */
 public final class SourceLoss {
   /**
-   * An address that is back counts after this time. The holder's kernel asks for the address by ARP
-   * once a second, and sends no advertisement before it has an answer.
+   * An address that is back counts after this time. The holder's kernel asks for the address once a
+   * second, and sends no advertisement before it has an answer.
    */
   private static final int SETTLE_MILLIS = 2000;
 
   private final Map<IpAddress, Long> lastMissing = new HashMap<>();
 
   /**
-   * For each IPv4 source address of the configuration, whether it counts as lost. That is also so
-   * if it has moved to another interface, for example to a new bridge, because keepalived goes on
+   * For each source address of the configuration, whether it counts as lost. That is also so if it
+   * has moved to another interface, for example to a new bridge, because keepalived goes on
    * listening on the old one.
    */
   public Map<IpAddress, Boolean> next(AgentConfig active, List<Link> links, long millis) {
     Map<IpAddress, Boolean> lost = new TreeMap<>();
-    for (Vrrp vrrp : active.ipv4().vrrp()) {
+    for (Vrrp vrrp : active.all().vrrp()) {
       if (!AgentConfig.hasSource(vrrp)) {
         continue;
       }
@@ -40,5 +41,16 @@ public final class SourceLoss {
       lost.put(vrrp.source(), missing != null && millis - missing < SETTLE_MILLIS);
     }
     return lost;
+  }
+
+  /** What has happened to a source address that counts as lost, for the log. */
+  public static String cause(IpAddress source, List<Link> links) {
+    if (links.stream().anyMatch(link -> link.tentative().contains(source))) {
+      return "tentative: duplicate address detection has not ended, or another machine has it";
+    }
+    return source.family() == Family.IPV4
+        ? "gone"
+        : "gone. Linux drops IPv6 addresses when their link goes down: if it does not come back,"
+            + " add it again, and set the sysctl keep_addr_on_down to 1";
   }
 }

@@ -44,7 +44,8 @@ public final class SourceWatch {
     if (links.isEmpty()) {
       return; // a look that failed says nothing
     }
-    loss.next(machine.files().active(), links, machine.time().millis()).forEach(this::tell);
+    loss.next(machine.files().active(), links, machine.time().millis())
+        .forEach((address, lost) -> tell(address, lost, links));
     listener.accept(links);
   }
 
@@ -56,10 +57,13 @@ public final class SourceWatch {
     }
   }
 
-  private void tell(IpAddress address, boolean lost) {
+  private void tell(IpAddress address, boolean lost, List<Link> links) {
     try {
       if (machine.files().sourceLost(address, lost || excluded)) {
-        String state = lost ? "gone" : excluded ? "not used while this node is excluded" : "back";
+        String state =
+            lost
+                ? SourceLoss.cause(address, links)
+                : excluded ? "not used while this node is excluded" : "back";
         machine.log("%s, which keepalived speaks from, is %s".formatted(address, state));
       }
     } catch (IOException e) {

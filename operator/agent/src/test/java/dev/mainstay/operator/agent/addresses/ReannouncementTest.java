@@ -5,6 +5,7 @@ import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static dev.mainstay.operator.agent.node.ConfigBuilder.vrrp;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.at;
 import static dev.mainstay.operator.agent.node.SnapshotBuilder.loadBalancer;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.action.Action;
@@ -12,6 +13,7 @@ import dev.mainstay.operator.agent.action.Action.Announce;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +57,13 @@ class ReannouncementTest {
 
     // Then
     assertThat(actions.stream().filter(Announce.class::isInstance))
-        .hasSize(announcements)
-        .allMatch(new Announce(ADDRESS, "eth0")::equals);
+        .containsExactlyElementsOf(
+            Collections.nCopies(
+                    announcements,
+                    List.of(
+                        new Announce(ip("2001:db8::100"), "eth0"), new Announce(ADDRESS, "eth0")))
+                .stream()
+                .flatMap(List::stream)
+                .toList());
   }
 }

@@ -186,6 +186,11 @@ public final class FakeNode implements Node, Time {
   }
 
   @Override
+  public void advertise(String nic, IpAddress address) {
+    done.add("advertise %s on %s".formatted(address, nic));
+  }
+
+  @Override
   public String ask(IpAddress host, int port, String path, Duration patience) {
     return answers.getOrDefault(host + ":" + port + path.replaceFirst("\\?.*", ""), "");
   }

@@ -48,8 +48,7 @@ class ArpWatchTest {
       network.answering =
           Map.of('x', List.of(OTHER), 's', List.of(OWN_SECOND))
               .getOrDefault(replies.charAt(second), List.of());
-      List<String> machines =
-          watch.next(report("eth0", true), ADDRESS::equals, second * 1000L).get(ADDRESS);
+      List<String> machines = watch.next(report("eth0", true), second * 1000L).get(ADDRESS);
       seen.append(machines.equals(List.of(OTHER)) ? "x" : machines.isEmpty() ? "." : "?");
     }
 
@@ -61,7 +60,7 @@ class ArpWatchTest {
   @CsvSource({"eth0, false", "lo, true"})
   void onlyAHolderOnEthernetAsks(String nic, boolean present) {
     // When
-    Map<IpAddress, List<String>> found = watch.next(report(nic, present), ADDRESS::equals, 0);
+    Map<IpAddress, List<String>> found = watch.next(report(nic, present), 0);
 
     // Then
     assertThat(found).isEmpty();
@@ -72,7 +71,7 @@ class ArpWatchTest {
   void manyRoundsSendTwoProbesASecondAtMost() {
     // When
     for (int millis = 0; millis < 1000; millis += 10) {
-      var _ = watch.next(report("eth0", true), ADDRESS::equals, millis);
+      var _ = watch.next(report("eth0", true), millis);
     }
 
     // Then
@@ -83,10 +82,10 @@ class ArpWatchTest {
   void nodeThatCannotAskClaimsNothingAndSaysSoOnce() {
     // Given
     network.permitted = false;
-    var _ = watch.next(report("eth0", true), ADDRESS::equals, 0);
+    var _ = watch.next(report("eth0", true), 0);
 
     // When
-    Map<IpAddress, List<String>> found = watch.next(report("eth0", true), ADDRESS::equals, 1000);
+    Map<IpAddress, List<String>> found = watch.next(report("eth0", true), 1000);
 
     // Then
     assertThat(found).isEmpty();
