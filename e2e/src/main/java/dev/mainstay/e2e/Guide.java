@@ -1,5 +1,6 @@
 package dev.mainstay.e2e;
 
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -18,6 +19,12 @@ import java.util.stream.Collectors;
 public final class Guide {
   /** Address that the pages use as an example. */
   private static final String ADDRESS = "172.30.0.100";
+
+  /** The same for IPv6. */
+  private static final String IPV6_ADDRESS = "fd00:172:30::100";
+
+  /** Example for the IPv6 address of the node that runs a block. */
+  private static final String IPV6_NODE = "fd00:172:30::11";
 
   /** Server name that the pages use as an example. */
   private static final String OLD_SERVER = "cp.example.com";
@@ -40,6 +47,7 @@ public final class Guide {
               .map(MatchResult::group)
               .map(block -> block.replaceAll("(?m)^```.*\\n?", ""))
               .map(block -> block.replace(ADDRESS, cluster.virtualIp(0)))
+              .map(block -> block.replace(IPV6_ADDRESS, cluster.virtualIp(Family.IPV6, 0)))
               .map(block -> block.replace(OLD_SERVER, "cp.lab"))
               .toList();
     } catch (IOException e) {
@@ -58,6 +66,8 @@ public final class Guide {
     List<LabNode> nodes = cluster.controlPlaneNodes();
     if (place.startsWith("# On the first control-plane node")) {
       nodes = nodes.subList(0, 1);
+    } else if (place.startsWith("# On each node")) {
+      nodes = cluster.nodes();
     } else if (place.startsWith("# On each worker")) {
       nodes = cluster.nodes().stream().filter(node -> !node.controlPlane()).toList();
     } else if (!place.startsWith("# On each control-plane node")) {
@@ -76,7 +86,7 @@ public final class Guide {
 
   /** Runs a block on this node only. */
   public String run(int block, LabNode node) {
-    return run(blocks.get(block), node);
+    return run(blocks.get(block).replace(IPV6_NODE, node.address(Family.IPV6)), node);
   }
 
   /** Runs commands as a block is run. */

@@ -1,6 +1,7 @@
 package dev.mainstay.e2e;
 
 import dev.mainstay.e2e.lab.ClusterBuilder;
+import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import java.time.Duration;
@@ -34,7 +35,12 @@ public final class NewCluster {
 
   /** Adds the virtual IP to the first node and creates a cluster with it as the endpoint. */
   public void create() {
-    var _ = guide.run(0);
+    if (ipv6Only()) {
+      var _ = guide.run(3);
+      var _ = guide.run(4);
+    } else {
+      var _ = guide.run(0);
+    }
   }
 
   /** Lets all other machines join through the virtual IP. */
@@ -43,8 +49,12 @@ public final class NewCluster {
     List<String> commands =
         guide.run(1).lines().filter(line -> line.startsWith("kubeadm join ")).toList();
     for (LabNode node : cluster.nodes().subList(1, cluster.nodes().size())) {
+      String command = commands.get(node.controlPlane() ? 0 : 1);
+      if (node.controlPlane() && ipv6Only()) {
+        command += " --apiserver-advertise-address " + node.address();
+      }
       cluster
-          .exec(node, JOIN_LIMIT, "bash", "-c", commands.get(node.controlPlane() ? 0 : 1))
+          .exec(node, JOIN_LIMIT, "bash", "-c", command)
           .orThrow("kubeadm join on " + node.name());
     }
     cluster.nodes().forEach(cluster::awaitReady);
@@ -55,5 +65,9 @@ public final class NewCluster {
    */
   public void protect() {
     var _ = guide.run(2);
+  }
+
+  private boolean ipv6Only() {
+    return cluster.families() == Families.IPV6;
   }
 }
