@@ -29,6 +29,21 @@ class AddressTimelineTest {
   }
 
   @Test
+  void readsIpv6Addresses() {
+    // Given
+    String log =
+        """
+        [2026-01-01T00:00:01.250000] 2: eth0    inet6 fd00::100/128 scope global nodad deprecated
+        [2026-01-01T00:00:01.400000] Deleted 1: lo    inet6 fd00::100/128 scope global nodad
+        [2026-01-01T00:00:02.000000] Deleted 2: eth0    inet6 fd00::100/128 scope global nodad
+        """;
+
+    // Then
+    assertThat(AddressTimeline.parse("cp-1", "fd00::100", log))
+        .containsExactly(change(1250, "cp-1", true), change(2000, "cp-1", false));
+  }
+
+  @Test
   void spansContainNodesWithAddress() {
     var timeline =
         timeline(
