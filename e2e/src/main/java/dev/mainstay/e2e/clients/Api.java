@@ -2,6 +2,7 @@ package dev.mainstay.e2e.clients;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -53,7 +54,7 @@ final class Api implements AutoCloseable {
   static Api proxy(LabNode node, int port) {
     return new Api(
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1),
-        "http://" + node.address() + ":" + port);
+        "http://" + Family.hostPort(node.address(), port));
   }
 
   /** Sends a request. The result fails if there is no answer within five seconds. */

@@ -1,5 +1,6 @@
 package dev.mainstay.e2e.clients;
 
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import java.util.List;
@@ -31,43 +32,40 @@ final class ClientNode implements AutoCloseable {
       rm -rf %1$s
       cni DEL
       if [ -e /run/netns/lab-clients ]; then ip netns delete lab-clients; fi
-      nft 'add table ip lab_clients; delete table ip lab_clients'
+      nft "add table $family lab_clients; delete table $family lab_clients"
       """
           .formatted(FOLDER);
 
   private final KubeadmCluster cluster;
   private final LabNode node;
-  private final String virtualIp;
   private final AtomicInteger started = new AtomicInteger();
 
-  /** {@code virtualIp}: a URL. */
-  ClientNode(KubeadmCluster cluster, LabNode node, String virtualIp) {
+  ClientNode(KubeadmCluster cluster, LabNode node) {
     this.cluster = cluster;
     this.node = node;
-    this.virtualIp = virtualIp;
-    cluster.write(node, "/etc/lab/clients.conf", cluster.kubeconfig(virtualIp));
+    cluster.write(node, "/etc/lab/clients.conf", cluster.kubeconfig(cluster.apiServer(node)));
     // This process has no route to pods, so it reaches the pod through ports of the node.
     String create =
         """
         mkdir %s
         ip netns add lab-clients
         pod=$(cni ADD | jq -er '.ips[0].address | split("/")[0]')
-        nft "add table ip lab_clients
-          add chain ip lab_clients in { type nat hook prerouting priority dstnat; }
-          add rule ip lab_clients in ip daddr %s tcp dport %d-%d dnat to $pod"
+        nft "add table $family lab_clients
+          add chain $family lab_clients in { type nat hook prerouting priority dstnat; }
+          add rule $family lab_clients in $family daddr %s tcp dport %d-%d dnat to $pod"
         """
             .formatted(FOLDER, node.address(), POD_PORTS, POD_PORTS + PORTS - 1);
     var _ = shell(REMOVE + create);
   }
 
-  /** Starts a process. It connects with its first request. */
-  GoClient start(Route route) {
+  /** Starts a process. It connects with its first request. {@code virtualIp}: a URL. */
+  GoClient start(Route route, String virtualIp) {
     int port = (route == Route.HOST ? HOST_PORTS : POD_PORTS) + started.getAndIncrement() % PORTS;
     var _ =
         shell(
             """
             GODEBUG=http2debug=1 setsid %3$s kubectl proxy --kubeconfig /etc/lab/clients.conf \\
-              --server %4$s --address 0.0.0.0 --port %2$d --accept-hosts '.*' \\
+              --server '%4$s' --address '%5$s' --port %2$d --accept-hosts '.*' \\
               >%1$s/%2$d.log 2>&1 </dev/null &
             echo $! >%1$s/%2$d.pid
             """
@@ -75,7 +73,8 @@ final class ClientNode implements AutoCloseable {
                     FOLDER,
                     port,
                     route == Route.HOST ? "" : "nsenter --net=/run/netns/lab-clients",
-                    route == Route.SERVICE ? SERVICE : virtualIp));
+                    route == Route.SERVICE ? SERVICE : virtualIp,
+                    family() == Family.IPV4 ? "0.0.0.0" : "[::]"));
     return new GoClient(this, port, Api.proxy(node, port));
   }
 
@@ -88,8 +87,15 @@ final class ClientNode implements AutoCloseable {
     return shell("sed -En '/%s/p' %s/%d.log".formatted(pattern, FOLDER, port)).lines().toList();
   }
 
+  /** The family in which this process reaches the clients. They may use the other one. */
+  private Family family() {
+    return Family.of(node.address());
+  }
+
   private String shell(String script) {
-    return cluster.exec(node, "bash", "-ec", script).orThrow("the clients on " + node.name());
+    return cluster
+        .exec(node, "bash", "-ec", "family=" + family().nftName() + "\n" + script)
+        .orThrow("the clients on " + node.name());
   }
 
   @Override

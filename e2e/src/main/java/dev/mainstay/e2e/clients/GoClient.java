@@ -15,7 +15,7 @@ record GoClient(ClientNode node, int port, Api api) {
     return Serialization.unmarshal(api.get("/api"), JsonNode.class)
         .at("/serverAddressByClientCIDRs/0/serverAddress")
         .asText()
-        .replaceFirst(":[0-9]+$", "");
+        .replaceAll("^\\[|]?:[0-9]+$", "");
   }
 
   /** Returns how the first watch ended. It must have ended. */

@@ -1,5 +1,6 @@
 package dev.mainstay.e2e.clients;
 
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -39,6 +40,8 @@ public final class RealClients implements AutoCloseable {
   private static final int MOST_ATTEMPTS = 45;
 
   private final ClientNode node;
+  private final String virtualIp;
+  private final int port;
   private final Api source;
   private final String busy;
   private final String quiet;
@@ -63,7 +66,9 @@ public final class RealClients implements AutoCloseable {
   /** {@code changes}: of the quiet object, since {@code began}. */
   private record Fault(Instant began, Writer changes) {}
 
-  private RealClients(ClientNode node, Api source, String name) {
+  private RealClients(ClientNode node, String virtualIp, int port, Api source, String name) {
+    this.virtualIp = virtualIp;
+    this.port = port;
     this.node = node;
     this.source = source;
     this.busy = "busy-" + name;
@@ -83,24 +88,32 @@ public final class RealClients implements AutoCloseable {
   public static RealClients on(
       KubeadmCluster cluster, LabNode node, String virtualIp, int port, LabNode survivor) {
     return new RealClients(
-        new ClientNode(cluster, node, "https://" + virtualIp + ":" + port),
-        Api.direct(cluster, survivor),
-        node.name());
+        new ClientNode(cluster, node), virtualIp, port, Api.direct(cluster, survivor), node.name());
   }
 
   /** Opens a connection to the API server that the route leads to. */
   public Connection connect(Route route) {
-    GoClient client = start(route);
+    return connect(route, virtualIp);
+  }
+
+  /** The same through another virtual IP with the same port. */
+  public Connection connect(Route route, String address) {
+    GoClient client = start(route, address);
     var _ = client.apiServer();
     return new Connection(client);
   }
 
   /** Opens connections until one leads to the API server of this node, and returns that one. */
   public Connection connect(Route route, LabNode apiServer) {
+    return connect(route, virtualIp, apiServer);
+  }
+
+  /** The same through another virtual IP with the same port. */
+  public Connection connect(Route route, String address, LabNode apiServer) {
     // The others stay open meanwhile, because HAProxy prefers the server with fewest connections.
     List<GoClient> others = new ArrayList<>();
     while (others.size() < MOST_ATTEMPTS) {
-      GoClient client = start(route);
+      GoClient client = start(route, address);
       if (client.apiServer().equals(apiServer.address())) {
         others.forEach(GoClient::stop);
         return new Connection(client);
@@ -113,8 +126,8 @@ public final class RealClients implements AutoCloseable {
             .formatted(MOST_ATTEMPTS, route, apiServer.name()));
   }
 
-  private GoClient start(Route route) {
-    GoClient client = node.start(route);
+  private GoClient start(Route route, String address) {
+    GoClient client = node.start(route, "https://" + Family.hostPort(address, port));
     processes.add(client);
     return client;
   }

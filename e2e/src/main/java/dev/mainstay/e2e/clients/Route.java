@@ -6,6 +6,6 @@ public enum Route {
   HOST,
   /** From a pod's network to the virtual IP. The node masquerades the connection. */
   POD,
-  /** From a pod's network to the Service {@code kubernetes}. */
+  /** From a pod's network to the Service {@code kubernetes}, which must have IPv4. */
   SERVICE
 }

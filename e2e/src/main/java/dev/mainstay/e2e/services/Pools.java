@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -48,6 +49,11 @@ public record Pools(KubeadmCluster cluster) {
   /** Returns a range of the nodes' subnet as an entry of {@code spec.addresses}. */
   public String range(int first, int last) {
     return address(first) + "-" + address(last);
+  }
+
+  /** The same in this family. */
+  public String range(Family family, int first, int last) {
+    return cluster.subnet().address(family, first) + "-" + cluster.subnet().address(family, last);
   }
 
   /**

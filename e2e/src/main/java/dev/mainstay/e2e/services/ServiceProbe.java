@@ -2,6 +2,7 @@ package dev.mainstay.e2e.services;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.Waiting;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public record ServiceProbe(String address, int port) {
 
   private String await(String protocol, Supplier<String> ask) {
     return Waiting.untilSeen(
-        "%s:%d answers by %s".formatted(address, port, protocol),
+        Family.hostPort(address, port) + " answers by " + protocol,
         Pools.LIMIT,
         PAUSE,
         ask,

@@ -66,6 +66,14 @@ public record Services(KubeadmCluster cluster, String namespace) {
     return address(await(name, "has an address", s -> !address(s).isEmpty()));
   }
 
+  /** Waits until a Service has this many addresses, and returns them. */
+  public List<String> awaitAddresses(String name, int count) {
+    String ingress = "/status/loadBalancer/ingress";
+    return await(name, "has " + count + " addresses", s -> s.at(ingress).size() == count)
+        .at(ingress)
+        .findValuesAsText("ip");
+  }
+
   /** Waits until a condition of a Service has this reason, and returns its message. */
   public String awaitReason(String name, String type, String reason) {
     JsonNode service =

@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.services;
 
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
@@ -21,11 +22,12 @@ public record WebPods(KubeadmCluster cluster, String namespace, String app) {
   // process 1 it ignores SIGTERM, so it answers while kube-proxy removes its rules.
   private static final String SERVER =
       """
-      use IO::Socket::INET; use IO::Select;
+      use IO::Socket::IP; use IO::Select;
       $SIG{PIPE} = "IGNORE";
       my $node = $ENV{NODE};
-      my $tcp = IO::Socket::INET->new(LocalPort => $ENV{PORT}, Listen => 1024, ReuseAddr => 1, Blocking => 0) or die $!;
-      my $udp = IO::Socket::INET->new(LocalPort => $ENV{PORT}, Proto => "udp") or die $!;
+      my @any = (LocalHost => $ENV{ANY}, LocalPort => $ENV{PORT}, V6Only => 0);
+      my $tcp = IO::Socket::IP->new(@any, Listen => 1024, ReuseAddr => 1, Blocking => 0) or die $!;
+      my $udp = IO::Socket::IP->new(@any, Proto => "udp") or die $!;
       my $all = IO::Select->new($tcp, $udp);
       while (1) {
         for my $socket ($all->can_read) {
@@ -114,14 +116,20 @@ public record WebPods(KubeadmCluster cluster, String namespace, String app) {
           - name: web
             image: lab.invalid/pause:lab
             imagePullPolicy: Never
-            env: [{name: NODE, value: %2$s}, {name: PORT, value: "%4$d"}]
+            env: [{name: NODE, value: %2$s}, {name: PORT, value: "%4$d"}, {name: ANY, value: "%6$s"}]
             resources: {requests: {cpu: 100m}}
             startupProbe: {tcpSocket: {port: %4$d}, periodSeconds: 1, failureThreshold: 120}
             command: [perl, -e]
             args:
               - |
       %5$s"""
-        .formatted(app, node.name(), namespace, PORT, SERVER.indent(10));
+        .formatted(
+            app,
+            node.name(),
+            namespace,
+            PORT,
+            SERVER.indent(10),
+            cluster.families().has(Family.IPV6) ? "::" : "0.0.0.0");
   }
 
   private String name(LabNode node) {

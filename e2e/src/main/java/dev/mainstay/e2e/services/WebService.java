@@ -64,6 +64,12 @@ public final class WebService {
     return this;
   }
 
+  /** Requires an address of each family. */
+  public WebService dualStack() {
+    service.getSpec().setIpFamilyPolicy("RequireDualStack");
+    return this;
+  }
+
   /** Selects the {@link WebPods} with this name. */
   public WebService selecting(String app) {
     service.getSpec().setSelector(Map.of("app", app));
