@@ -10,6 +10,7 @@ import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.ClientsSection;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
+import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.Method;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
@@ -106,10 +107,17 @@ public final class BenchMain {
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
         "%n%s%nMachine: %s; load average %s. Files: %s%n",
-        clients ? ClientsSection.tables(wanted) : wanted.text() + "\n" + Method.TEXT,
+        clients ? clientTables(wanted) : wanted.text() + "\n" + Method.TEXT,
         machine.text(),
         Machine.load(),
         files.folder());
+  }
+
+  private static String clientTables(FaultTable table) {
+    FaultTable ipv4 = table.withIpv6(false);
+    FaultTable ipv6 = table.withIpv6(true);
+    return (ipv4.rows().isEmpty() ? "" : ClientsSection.tables(ipv4) + "\n")
+        + (ipv6.rows().isEmpty() ? "" : Ipv6Section.table(ipv6));
   }
 
   private Current current(MeasuredSystem system) {
@@ -123,6 +131,7 @@ public final class BenchMain {
   private KubeadmCluster start(List<MeasuredSystem> systems) {
     var builder =
         KubeadmCluster.named(NAME)
+            .families(systems.getFirst().families())
             .controlPlaneNodes(3)
             .workers(clients ? 1 : 0)
             .images(

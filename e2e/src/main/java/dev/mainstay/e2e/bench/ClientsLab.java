@@ -2,10 +2,12 @@ package dev.mainstay.e2e.bench;
 
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.result.ClientKind;
 import dev.mainstay.e2e.bench.result.ClientTimes;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.system.Installation;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Gap;
 import dev.mainstay.e2e.clients.NodeComponents;
 import dev.mainstay.e2e.lab.EtcdLeader;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -32,9 +34,14 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   /** Installs the system in a new cluster, and lets the worker use its address. */
   static ClientsLab install(MeasuredSystem system, KubeadmCluster cluster) {
     Installation installation = system.in(cluster);
-    installation.installForPods();
     var lab = new ClientsLab(cluster, system, installation);
-    NodeComponents.useVirtualIp(cluster, lab.worker(), installation.address(), installation.port());
+    if (system.withIpv6()) {
+      installation.install(); // Only clients on the worker's host are measured.
+    } else {
+      installation.installForPods();
+      NodeComponents.useVirtualIp(
+          cluster, lab.worker(), installation.address(), installation.port());
+    }
     return lab;
   }
 
@@ -53,7 +60,8 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     List<LabNode> backups = cluster.others(holder).stream().filter(LabNode::controlPlane).toList();
     LabNode faulty = scenario == Scenario.OTHER_NODE_KILL ? backups.getLast() : holder;
     LabNode survivor = backups.getFirst();
-    boolean leaderDies = scenario != Scenario.SWITCHOVER && number % LEADER_DIES_EVERY == 0;
+    boolean leaderDies =
+        !system.withIpv6() && scenario != Scenario.SWITCHOVER && number % LEADER_DIES_EVERY == 0;
     if (scenario != Scenario.SWITCHOVER) {
       new EtcdLeader(cluster).moveTo(leaderDies ? faulty : survivor);
     }
@@ -65,17 +73,19 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     List<Instant> moves;
     try (var clients = new MeasuredClients(cluster, worker(), installation, survivor);
         NeighbourWatch neighbour = NeighbourWatch.start(installation.address())) {
-      clients.open(faulty, system.balancesLoad(), scenario == Scenario.NODE_KILL);
-      try (OutageProbe probe =
-          OutageProbe.to(installation.address(), installation.port())
-              .timeout(scenario.timeout())
-              .calmLimit(CALM_LIMIT)
-              .start()) {
+      clients.open(
+          faulty, system.balancesLoad(), scenario == Scenario.NODE_KILL && !system.withIpv6());
+      try (OutageProbe probe = probe(installation.address(), scenario);
+          OutageProbe second =
+              installation.secondAddress().map(address -> probe(address, scenario)).orElse(null)) {
         clients.awaitSteady();
         struck = Instant.now();
         fault.strike(faulty, clients::faultBegan);
         times = clients.awaitTimes(leaderDies);
         seen = probe.stop();
+        if (second != null) {
+          times = times.with(ClientKind.SECOND_NEW_CONNECTIONS, longestOutage(second.stop()));
+        }
       }
       moves = neighbour.stop();
     }
@@ -83,6 +93,18 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     awaitRecovered(faulty, containers);
     return FaultRun.of(struck, seen, moves, null, Duration.ofNanos(System.nanoTime() - began))
         .with(times);
+  }
+
+  private OutageProbe probe(String address, Scenario scenario) {
+    return OutageProbe.to(address, installation.port())
+        .timeout(scenario.timeout())
+        .calmLimit(CALM_LIMIT)
+        .start();
+  }
+
+  private static Gap longestOutage(OutageReport seen) {
+    return new Gap(
+        seen.longestOutageMillis(), seen.outages().stream().allMatch(OutageReport.Outage::over));
   }
 
   /** Asks the node itself first, because a status may still show the time before the fault. */

@@ -11,6 +11,7 @@ import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.RealClients.Connection;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;
+import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -45,6 +46,15 @@ final class MeasuredClients implements AutoCloseable {
           .flatMap(group -> group)
           .toList();
 
+  /** To compare the families. In a dual-stack cluster, the second address gets the same clients. */
+  private static final List<Planned> HOST_PLAN =
+      hostPlan(ClientKind.HOST_WATCH, ClientKind.QUIET_WATCH);
+
+  private static final List<Planned> SECOND_PLAN =
+      hostPlan(ClientKind.SECOND_WATCH, ClientKind.SECOND_QUIET_WATCH);
+
+  private final Installation installation;
+  private final List<Planned> plan;
   private final RealClients clients;
   private final NodeComponents components;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -59,9 +69,15 @@ final class MeasuredClients implements AutoCloseable {
 
   MeasuredClients(
       KubeadmCluster cluster, LabNode worker, Installation installation, LabNode survivor) {
+    this.installation = installation;
+    plan = cluster.families() == Families.IPV4 ? PLAN : HOST_PLAN;
     clients =
         RealClients.on(cluster, worker, installation.address(), installation.port(), survivor);
     components = new NodeComponents(cluster, worker, survivor);
+  }
+
+  private static List<Planned> hostPlan(ClientKind busy, ClientKind quiet) {
+    return Stream.concat(group(busy, Route.HOST, 3), group(quiet, Route.HOST, 2)).toList();
   }
 
   private static Stream<Planned> group(ClientKind kind, Route route, int count) {
@@ -82,21 +98,29 @@ final class MeasuredClients implements AutoCloseable {
                 executor.submit(() -> components.untilPodStarts(READY_LIMIT)),
                 executor.submit(() -> components.untilServiceHasRule(READY_LIMIT)))
             : List.of();
-    opened.addAll(Parallel.map(PLAN, planned -> open(planned, faulty, balanced)));
+    opened.addAll(
+        Parallel.map(plan, planned -> open(planned, installation.address(), faulty, balanced)));
+    installation
+        .secondAddress()
+        .ifPresent(
+            address ->
+                opened.addAll(
+                    Parallel.map(
+                        SECOND_PLAN, planned -> open(planned, address, faulty, balanced))));
     if (!trials.stream().map(Parallel::result).allMatch(Gap::over)) {
       throw new LabException("the worker's kubelet or kube-proxy does not work before the fault");
     }
   }
 
-  private Opened open(Planned planned, LabNode faulty, boolean balanced) {
+  private Opened open(Planned planned, String address, LabNode faulty, boolean balanced) {
     Connection connection =
         planned.first() && (balanced || planned.route() == Route.SERVICE)
-            ? clients.connect(planned.route(), faulty)
-            : clients.connect(planned.route());
+            ? clients.connect(planned.route(), address, faulty)
+            : clients.connect(planned.route(), address);
     return new Opened(
         planned.kind(),
         switch (planned.kind()) {
-          case QUIET_WATCH -> clients.quietWatch(connection);
+          case QUIET_WATCH, SECOND_QUIET_WATCH -> clients.quietWatch(connection);
           case WRITER -> clients.writer(connection);
           default -> clients.busyWatch(connection);
         });

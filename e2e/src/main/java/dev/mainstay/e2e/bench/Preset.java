@@ -41,6 +41,7 @@ enum Preset {
   /** A profile only sets VRRP timers. If no address moves, measuring one profile is enough. */
   private static int failover(RowKey key) {
     if (key.scenario().onlyWithClients()
+        || key.system().withIpv6()
         || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
     }
@@ -48,6 +49,9 @@ enum Preset {
   }
 
   private static int clients(RowKey key) {
+    if (key.system().withIpv6()) {
+      return 5;
+    }
     if (!key.scenario().withClients() || !MeasuredSystem.WITH_CLIENTS.contains(key.system())) {
       return 0;
     }

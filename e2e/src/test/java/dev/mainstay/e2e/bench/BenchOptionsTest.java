@@ -56,6 +56,7 @@ class BenchOptionsTest {
     // Then
     assertThat(RowKey.all())
         .filteredOn(key -> !runs.containsKey(key) && !key.scenario().onlyWithClients())
+        .filteredOn(key -> !key.system().withIpv6())
         .containsExactlyInAnyOrder(
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.API_SERVER_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.HAPROXY_KILL),
@@ -73,7 +74,9 @@ class BenchOptionsTest {
             "node-kill=10 switchover=10 other-node-kill=10 etcd-stop=10"
                 + " kube-vip-default/node-kill=3 kube-vip-default/other-node-kill=3"
                 + " kube-vip-default/etcd-stop=3 kubeadm-document/node-kill=3"
-                + " kubeadm-document/other-node-kill=3 kubeadm-document/etcd-stop=3");
+                + " kubeadm-document/other-node-kill=3 kubeadm-document/etcd-stop=3"
+                + " mainstay-dual-stack/node-kill=5 mainstay-dual-stack/switchover=5"
+                + " mainstay-ipv6/node-kill=5 mainstay-ipv6/switchover=5");
   }
 
   @ParameterizedTest

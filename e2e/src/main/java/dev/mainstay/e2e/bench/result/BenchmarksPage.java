@@ -35,11 +35,14 @@ public final class BenchmarksPage {
       Optional<Throughput> throughput,
       IdleTable idle,
       FaultTable clients) {
+    FaultTable ipv4 = clients.withIpv6(false);
+    FaultTable ipv6 = clients.withIpv6(true);
     List<String> sections =
         Stream.of(
-                clients.rows().isEmpty()
+                ipv4.rows().isEmpty()
                     ? section(before, ClientsSection.HEADING)
-                    : ClientsSection.of(clients),
+                    : ClientsSection.of(ipv4),
+                ipv6.rows().isEmpty() ? section(before, Ipv6Section.HEADING) : Ipv6Section.of(ipv6),
                 table.rows().isEmpty() ? section(before, FAILOVER) : failover(table),
                 throughput
                     .map(ThroughputSection::of)

@@ -9,6 +9,10 @@ public enum ClientKind {
   WRITER("requests on an open connection"),
   KUBE_PROXY("kube-proxy sees a new Service"),
   KUBELET("kubelet starts a new pod"),
+  /** In a dual-stack cluster, the clients of the second virtual IP. */
+  SECOND_WATCH("watch over IPv6"),
+  SECOND_QUIET_WATCH("quiet watch over IPv6"),
+  SECOND_NEW_CONNECTIONS("new connections over IPv6"),
   /** The outage probe. */
   NEW_CONNECTIONS("new connections"),
   /** Writes directly to an API server that the fault leaves alone, so it only waits for etcd. */

@@ -26,6 +26,13 @@ public record ClientTimes(
     endings = Collections.unmodifiableMap(new TreeMap<>(endings));
   }
 
+  /** Returns these times and that of one more kind of client. */
+  public ClientTimes with(ClientKind kind, Gap gap) {
+    Map<ClientKind, Gap> more = new TreeMap<>(gaps);
+    more.put(kind, gap);
+    return new ClientTimes(leaderDied, more, endings);
+  }
+
   /** Returns one line for the console. */
   String text() {
     return gaps.entrySet().stream()

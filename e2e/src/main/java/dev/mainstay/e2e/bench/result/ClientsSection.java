@@ -158,7 +158,7 @@ public final class ClientsSection {
     };
   }
 
-  private static String fault(Scenario scenario) {
+  static String fault(Scenario scenario) {
     return switch (scenario) {
       case NODE_KILL -> "holder loses its power";
       case SWITCHOVER -> "planned switchover";

@@ -46,6 +46,14 @@ public record FaultTable(List<FaultTableRow> rows) {
         rows.stream().filter(row -> row.key().filter(keys::contains).isPresent()).toList());
   }
 
+  /** Returns the rows of the systems with IPv6, or those of the others. */
+  public FaultTable withIpv6(boolean wanted) {
+    return new FaultTable(
+        rows.stream()
+            .filter(row -> row.key().orElseThrow().system().withIpv6() == wanted)
+            .toList());
+  }
+
   /** Describes the machines on which the rows were measured. */
   String machines() {
     return rows.stream()

@@ -6,6 +6,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A measured system in a cluster. */
@@ -32,6 +33,11 @@ public interface Installation {
 
   /** Address that clients use. */
   String address();
+
+  /** In a dual-stack cluster, the IPv6 address beside {@link #address}. */
+  default Optional<String> secondAddress() {
+    return Optional.empty();
+  }
 
   /** Port that clients use. */
   int port();

@@ -14,6 +14,8 @@ import dev.mainstay.e2e.bench.fault.RollOut;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.fault.Switchover;
 import dev.mainstay.e2e.lab.EndpointReconciler;
+import dev.mainstay.e2e.lab.Families;
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Mainstay with a few settings and default values for everything else. */
@@ -75,11 +79,15 @@ public final class MainstayInstallation implements Installation {
         kind: ControlPlaneEndpoint
         metadata: {name: main}
         spec:
-          virtualIPs: [{address: %s}]
+          virtualIPs: [%s]
           deletionPolicy: Delete
           %s
         """
-            .formatted(address, settings));
+            .formatted(
+                Stream.concat(Stream.of(address), secondAddress().stream())
+                    .map(each -> "{address: \"" + each + "\"}")
+                    .collect(Collectors.joining(", ")),
+                settings));
     cluster.apply(mainstay().etcdSample());
     awaitWhole(LIMIT);
   }
@@ -118,9 +126,31 @@ public final class MainstayInstallation implements Installation {
     mainstay().awaitSettled(3, 1, limit);
   }
 
+  /** With two addresses, first brings both to one node, so that a fault hits both. */
   @Override
   public LabNode holder() {
-    return mainstay().holder();
+    LabNode holder = mainstay().holder();
+    Mainstay ipv6 = mainstay().in(Family.IPV6);
+    if (secondAddress().isPresent() && !ipv6.holder().equals(holder)) {
+      mainstay().requestSwitchover(holder);
+      var _ =
+          Waiting.untilSeen(
+              holder.name() + " has both addresses",
+              LIMIT,
+              Duration.ofSeconds(2),
+              ipv6::holder,
+              holder::equals);
+      mainstay().withdrawSwitchover();
+      awaitWhole(LIMIT);
+    }
+    return holder;
+  }
+
+  @Override
+  public Optional<String> secondAddress() {
+    return cluster.families() == Families.DUAL_STACK
+        ? Optional.of(cluster.virtualIp(Family.IPV6, 0))
+        : Optional.empty();
   }
 
   @Override

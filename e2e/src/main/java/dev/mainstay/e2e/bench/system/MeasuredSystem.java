@@ -2,6 +2,8 @@ package dev.mainstay.e2e.bench.system;
 
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.lab.Families;
+import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +17,9 @@ public enum MeasuredSystem {
   MAINSTAY_BGP("mainstay-bgp", "KubeVip", "BGP"),
   KUBE_VIP_DEFAULT("kube-vip-default", "kube-vip-manifest", "default"),
   KUBE_VIP_TUNED("kube-vip-tuned", "kube-vip-manifest", "tuned"),
-  KUBEADM_DOCUMENT("kubeadm-document", "kubeadm-document", "as documented");
+  KUBEADM_DOCUMENT("kubeadm-document", "kubeadm-document", "as documented"),
+  MAINSTAY_DUAL_STACK("mainstay-dual-stack", "HAProxyKeepalived", "Balanced, dual stack"),
+  MAINSTAY_IPV6("mainstay-ipv6", "HAProxyKeepalived", "Balanced, IPv6 only");
 
   /** The systems that are measured with real clients. */
   public static final List<MeasuredSystem> WITH_CLIENTS =
@@ -49,7 +53,7 @@ public enum MeasuredSystem {
   /** Images that every node needs for the system's pods. */
   public List<String> images() {
     return switch (this) {
-      case MAINSTAY_BALANCED, MAINSTAY_FAST -> Mainstay.IMAGES;
+      case MAINSTAY_BALANCED, MAINSTAY_FAST, MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 -> Mainstay.IMAGES;
       case MAINSTAY_KUBE_VIP, MAINSTAY_BGP -> List.of(Mainstay.IMAGE, KubeVip.IMAGE);
       case KUBE_VIP_DEFAULT, KUBE_VIP_TUNED -> List.of(KubeVip.IMAGE);
       case KUBEADM_DOCUMENT -> List.of(KubeadmDocument.IMAGE);
@@ -64,6 +68,7 @@ public enum MeasuredSystem {
       case MAINSTAY_BALANCED, MAINSTAY_FAST -> new MainstayInstallation(cluster, profile);
       case MAINSTAY_KUBE_VIP ->
           new MainstayInstallation(cluster, cluster.virtualIp(0), KubeVip.Lease.TUNED.spec());
+      case MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 -> new MainstayInstallation(cluster, "Balanced");
       case MAINSTAY_BGP -> new BgpInstallation(cluster);
       case KUBE_VIP_DEFAULT -> new KubeVip(cluster, cluster.virtualIp(1), KubeVip.Lease.DEFAULT);
       case KUBE_VIP_TUNED -> new KubeVip(cluster, cluster.virtualIp(2), KubeVip.Lease.TUNED);
@@ -74,7 +79,7 @@ public enum MeasuredSystem {
   /** Describes the configuration. Runs of different configurations are never combined. */
   public String configuration() {
     return switch (this) {
-      case MAINSTAY_BALANCED, MAINSTAY_FAST ->
+      case MAINSTAY_BALANCED, MAINSTAY_FAST, MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 ->
           "spec.failover.profile " + profile + ", everything else by default";
       case MAINSTAY_KUBE_VIP -> "spec.provider KubeVip, lease 5/3/1 s";
       case MAINSTAY_BGP -> BgpInstallation.CONFIGURATION;
@@ -86,7 +91,7 @@ public enum MeasuredSystem {
 
   /** Describes the configuration after {@link Installation#installForPods}. */
   public String configurationForPods() {
-    return competitor()
+    return competitor() || withIpv6()
         ? configuration()
         : "spec.kubernetesService VirtualIP with `--endpoint-reconciler-type=none`, "
             + configuration();
@@ -94,6 +99,9 @@ public enum MeasuredSystem {
 
   /** Whether the scenario applies. For example, kube-vip has no HAProxy that could be killed. */
   public boolean supports(Scenario scenario) {
+    if (withIpv6()) {
+      return scenario == Scenario.NODE_KILL || scenario == Scenario.SWITCHOVER;
+    }
     return switch (scenario) {
       case NODE_KILL, API_SERVER_KILL, OTHER_NODE_KILL, ETCD_STOP -> true;
       case HAPROXY_KILL -> mainstay() || this == MAINSTAY_KUBE_VIP || this == KUBEADM_DOCUMENT;
@@ -106,6 +114,20 @@ public enum MeasuredSystem {
   /** Whether clients of the virtual IP reach all API servers, and not only the holder's. */
   public boolean balancesLoad() {
     return this != KUBE_VIP_DEFAULT && this != KUBE_VIP_TUNED;
+  }
+
+  /** The families of its cluster. It has a virtual IP in each of them. */
+  public Families families() {
+    return switch (this) {
+      case MAINSTAY_DUAL_STACK -> Families.DUAL_STACK;
+      case MAINSTAY_IPV6 -> Families.IPV6;
+      default -> Families.IPV4;
+    };
+  }
+
+  /** Whether it is measured only to compare IPv6 with IPv4. */
+  public boolean withIpv6() {
+    return families().has(Family.IPV6);
   }
 
   /** Whether it works without Mainstay. */

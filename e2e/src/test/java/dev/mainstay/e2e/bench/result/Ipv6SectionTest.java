@@ -1,0 +1,59 @@
+package dev.mainstay.e2e.bench.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Gap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class Ipv6SectionTest {
+  private static final FaultTable TABLE =
+      FaultTable.EMPTY.with(
+          new RowKey(MeasuredSystem.MAINSTAY_DUAL_STACK, Scenario.NODE_KILL),
+          "Balanced",
+          Samples.HERE,
+          Samples.run(14, 280, 5, null, 50)
+              .with(
+                  new ClientTimes(
+                      false,
+                      Map.of(
+                          ClientKind.HOST_WATCH,
+                          new Gap(500, true),
+                          ClientKind.SECOND_WATCH,
+                          new Gap(600, true),
+                          ClientKind.QUIET_WATCH,
+                          new Gap(500, true),
+                          ClientKind.SECOND_QUIET_WATCH,
+                          new Gap(700, true)),
+                      Map.of())));
+
+  @Test
+  void ipv6MayTakeAFifthLonger() {
+    // When, Then
+    assertThat(Ipv6Section.of(TABLE))
+        .contains("| watch from the host | 0.5 (1) | 0.6 (1) | not measured | met |")
+        .contains("| quiet watch | 0.5 (1) | 0.7 (1) | not measured | **missed** by 0.1 s |")
+        .doesNotContain("planned switchover");
+  }
+
+  @Test
+  void sectionsOfBothFamiliesKeepEachOthersText() {
+    // Given
+    String before = "# Benchmarks\n\n## Real clients\n\nMeasured elsewhere.\n";
+
+    // When
+    String page = page(before, TABLE);
+
+    // Then
+    assertThat(page).contains("## Real clients\n\nMeasured elsewhere.\n\n## IPv6\n");
+    assertThat(page(page, FaultTable.EMPTY)).isEqualTo(page);
+    assertThat(ClientsChart.of(TABLE)).isEmpty();
+  }
+
+  private static String page(String before, FaultTable clients) {
+    return BenchmarksPage.of(before, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, clients);
+  }
+}
