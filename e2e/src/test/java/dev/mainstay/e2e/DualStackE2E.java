@@ -56,7 +56,7 @@ class DualStackE2E {
     mainstay = Mainstay.install(cluster, "addressPools.enabled=true");
     ipv4 = mainstay.virtualIp();
     ipv6 = new Ipv6Address(mainstay);
-    apply("main", "virtualIPs: [{address: %s}]".formatted(ipv4));
+    cluster.apply(Checkout.sample("endpoint.yaml").replace("172.30.0.100", ipv4));
     cluster.apply(mainstay.etcdSample());
     mainstay.awaitSettled(3, 1, LONG);
   }
@@ -86,7 +86,7 @@ class DualStackE2E {
       OutageReport seen = scene.whole("an IPv6 address is added");
       assertThat(scene.lostForNoReason(seen)).as(seen.summary()).isEmpty();
     }
-    ipv6.assertIsNoSource();
+    Ipv6Address.assertIsNoSource(cluster, ipv6.holder());
   }
 
   @Test
@@ -122,7 +122,7 @@ class DualStackE2E {
       Ipv6Address.assertOnlyRequestsInFlightFailed(probe.stop());
     }
     assertThat(ipv6.holder()).isEqualTo(target);
-    ipv6.assertIsNoSource();
+    Ipv6Address.assertIsNoSource(cluster, ipv6.holder());
   }
 
   @Test
@@ -155,7 +155,8 @@ class DualStackE2E {
       cluster.faults().plugWithoutIpv6(backup);
 
       // Then
-      awaitMessage("main", backup.name(), "IPv6");
+      awaitMessage(
+          "main", backup.name() + " lacks " + backup.address(Family.IPV6), "keep_addr_on_down");
       for (OutageReport seen : List.of(first.stop(), second.stop())) {
         // The backup's API server was cut off for a moment, with its requests in flight.
         assertThat(seen.outages()).as(seen.summary()).allMatch(OutageReport.Outage::over);
@@ -176,7 +177,7 @@ class DualStackE2E {
     String taken = cluster.virtualIp(Family.IPV6, 1);
     try (Stranger stranger = cluster.stranger(taken)) {
       // When
-      apply(SECOND, "port: 7443, virtualIPs: [{address: \"%s\"}]".formatted(stranger.address()));
+      new Ipv6Address(mainstay, SECOND, stranger.address()).apply("port: 7443");
 
       // Then
       awaitMessage(SECOND, "AddressInUse", taken);
@@ -191,9 +192,7 @@ class DualStackE2E {
     String address = cluster.virtualIp(Family.IPV6, 2);
 
     // When
-    apply(
-        SECOND,
-        "provider: KubeVip, port: 7443, virtualIPs: [{address: \"%s\"}]".formatted(address));
+    new Ipv6Address(mainstay, SECOND, address).apply("provider: KubeVip", "port: 7443");
 
     // Then
     awaitMessage(SECOND, "NotSupportedByProvider", "IPv6");
@@ -226,7 +225,7 @@ class DualStackE2E {
     }
     LabNode holder = pools.awaitHolderWithBackup("lan", addresses.getLast());
     assertNodePortsAreClosed(addresses.getLast(), holder);
-    new Ipv6Address(mainstay, addresses.getLast()).assertIsNoSource();
+    Ipv6Address.assertIsNoSource(cluster, holder);
 
     // When
     cluster.faults().killNode(holder);
@@ -301,16 +300,5 @@ class DualStackE2E {
                     .flatMap(List::stream)
                     .map(c -> c.reason() + " " + c.message())
                     .anyMatch(said -> Stream.of(texts).allMatch(said::contains)));
-  }
-
-  private static void apply(String name, String fields) {
-    cluster.apply(
-        """
-        apiVersion: mainstay.dev/v1alpha1
-        kind: ControlPlaneEndpoint
-        metadata: {name: %s}
-        spec: {deletionPolicy: Delete, %s}
-        """
-            .formatted(name, fields));
   }
 }

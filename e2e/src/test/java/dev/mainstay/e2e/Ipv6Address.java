@@ -21,17 +21,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What the tests of IPv6 do with a virtual IP of the endpoint "main", and what they expect of it.
- */
-record Ipv6Address(Mainstay mainstay, String address) {
+/** What the tests do with an IPv6 virtual IP on port 6443, and what they expect of it. */
+record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
   private static final Duration QUIET = Duration.ofSeconds(3);
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration CALM_LIMIT = Duration.ofSeconds(5);
 
-  /** The first IPv6 address of the lab. */
+  /** The IPv6 address of the endpoint "main". */
   Ipv6Address(Mainstay mainstay) {
-    this(mainstay, mainstay.cluster().virtualIp(Family.IPV6, 0));
+    this(mainstay, "main", mainstay.cluster().virtualIp(Family.IPV6, 0));
+  }
+
+  /** Creates the endpoint with only this address. {@code fields}: further ones of the spec. */
+  void apply(String... fields) {
+    cluster()
+        .apply(
+            """
+        apiVersion: mainstay.dev/v1alpha1
+        kind: ControlPlaneEndpoint
+        metadata: {name: %s}
+        spec:
+          deletionPolicy: Delete
+          virtualIPs: [{address: "%s"}]
+          %s
+        """
+                .formatted(endpoint, address, String.join("\n  ", fields)));
   }
 
   /** Starts a client that needs little CPU, and does not mind a busy machine. */
@@ -55,6 +69,7 @@ record Ipv6Address(Mainstay mainstay, String address) {
   void awaitReady() {
     var _ =
         mainstay.awaitEndpoint(
+            endpoint,
             address + " is served, and three nodes are ready",
             LONG,
             e ->
@@ -84,16 +99,15 @@ record Ipv6Address(Mainstay mainstay, String address) {
   }
 
   /** Asserts that the holder uses its own address for the other nodes and for the gateway. */
-  void assertIsNoSource() {
-    LabNode holder = holder();
+  static void assertIsNoSource(KubeadmCluster cluster, LabNode holder) {
     Stream.concat(
-            cluster().others(holder).stream().map(node -> node.address(Family.IPV6)),
+            cluster.others(holder).stream().map(node -> node.address(Family.IPV6)),
             // A neighbour of the virtual IP shares a longer prefix with it than with the node.
-            Stream.of(1, 109).map(host -> cluster().subnet().address(Family.IPV6, host)))
+            Stream.of(1, 109, 209).map(host -> cluster.subnet().address(Family.IPV6, host)))
         .forEach(
             target ->
                 assertThat(
-                        cluster()
+                        cluster
                             .exec(holder, "ip", "-6", "route", "get", target)
                             .orThrow("ip route get"))
                     .contains(" src " + holder.address(Family.IPV6) + " "));
@@ -134,6 +148,7 @@ record Ipv6Address(Mainstay mainstay, String address) {
   Failover awaitMove(Instant after, LabNode to) {
     ControlPlaneEndpoint seen =
         mainstay.awaitEndpoint(
+            endpoint,
             "the move of " + address + " to " + to.name() + " is on the resource with its outage",
             LIMIT,
             e -> move(e, after, to).isPresent());

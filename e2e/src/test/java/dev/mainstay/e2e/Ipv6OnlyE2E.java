@@ -81,7 +81,7 @@ class Ipv6OnlyE2E {
     assertThat(ipv6.holder()).isEqualTo(node);
     assertThat(mainstay.endpoint().getStatus().endpoint())
         .isEqualTo("https://[" + ipv6.address() + "]:6443");
-    ipv6.assertIsNoSource();
+    Ipv6Address.assertIsNoSource(cluster, node);
   }
 
   @Test
