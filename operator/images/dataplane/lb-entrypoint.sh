@@ -3,6 +3,8 @@
 set -eu
 CONFIG=/etc/mainstay/lb/haproxy.cfg
 export MAINSTAY_TOKEN_READER=/usr/local/share/lb-token.lua
+# A kernel without IPv6 refuses its sockets. The IPv4 addresses must be served all the same.
+[ -e /proc/net/if_inet6 ] || export MAINSTAY_WITHOUT_IPV6=1
 
 if [ "${1:-run}" = check ]; then
   exec haproxy -c -f "$CONFIG"

@@ -28,10 +28,14 @@ public final class PortLimits {
 
   private PortLimits() {}
 
-  /** Writes the lines of a frontend of HAProxy. */
-  public static void limit(ConfigWriter file) {
+  /** Writes the lines of a frontend of HAProxy. {@code ipv6}: whether it has such clients too. */
+  public static void limit(ConfigWriter file, boolean ipv6) {
     file.line(word("maxconn"), whole(CONNECTIONS));
-    file.line(word("stick-table type ip size 10k expire 1m store conn_cur"));
+    // The type ipv6 holds addresses of both families.
+    file.line(
+        word("stick-table type"),
+        ipv6 ? word("ipv6") : word("ip"),
+        word("size 10k expire 1m store conn_cur"));
     file.line(word("tcp-request connection track-sc0 src"));
     file.line(
         joined(

@@ -4,7 +4,6 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
 import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.millis;
 import static dev.mainstay.operator.protocol.config.ConfigWord.name;
-import static dev.mainstay.operator.protocol.config.ConfigWord.port;
 import static dev.mainstay.operator.protocol.config.ConfigWord.seconds;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
@@ -54,6 +53,7 @@ public final class HaproxyRenderer {
   private final PortSlot slot;
   private final AgentInterface agent;
   private final HealthChecks checks;
+  private final Listeners listeners;
   private final LoadBalancer balancing;
 
   private HaproxyRenderer(EndpointPlan plan) {
@@ -61,6 +61,7 @@ public final class HaproxyRenderer {
     this.agent = new AgentInterface(file, plan);
     this.slot = new PortSlot(plan.slot());
     this.checks = new HealthChecks(file, plan.spec().healthCheck());
+    this.listeners = Listeners.of(file, plan);
     this.balancing = plan.spec().loadBalancer();
   }
 
@@ -136,12 +137,7 @@ public final class HaproxyRenderer {
   private void api() {
     file.section(
         () -> {
-          // IPv4 only: a kernel without IPv6 has no socket for both, and virtual IPs are IPv4.
-          file.line(
-              joined(
-                  word("bind *:"),
-                  port(ClientPort.of(plan).listeningPort(slot)),
-                  word(" tcp-ut 30s")));
+          listeners.bind(ClientPort.of(plan).listeningPort(slot), word("tcp-ut 30s"));
           // Both load balancers listen on the port above; this socket reaches this process only.
           file.line(word("bind"), OWN_SOCKET);
           file.line(
@@ -209,9 +205,9 @@ public final class HaproxyRenderer {
   private void answer() {
     file.section(
         () -> {
-          file.line(joined(word("bind *:"), port(slot.answerPort())), FEW_WAKE_UPS);
+          listeners.bind(slot.answerPort(), FEW_WAKE_UPS);
           file.line(word("mode http"));
-          PortLimits.limit(file);
+          PortLimits.limit(file, listeners.ipv6());
           if (plan.spec().routed()) {
             // kube-vip asks this before it announces the addresses. It keeps every body in memory.
             // Servers that only forbid the check's path still serve clients, through last-resort.
