@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.redirect;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -16,9 +17,9 @@ public final class NatConflicts {
 
   private NatConflicts() {}
 
-  /** Whether the kernel asks the chain before ours. */
-  public static boolean comesFirst(NatChain chain) {
-    return Set.of("ip", "inet").contains(chain.family())
+  /** Whether the kernel asks the chain before ours of that family. */
+  public static boolean comesFirst(NatChain chain, Family family) {
+    return Set.of(header(family), "inet").contains(chain.family())
         && Set.of("prerouting", "output").contains(chain.hook())
         && chain.priority() < OUR_PRIORITY;
   }
@@ -32,27 +33,38 @@ public final class NatConflicts {
    * Whether a rule sends the port elsewhere, for all addresses or for one of the virtual IPs.
    *
    * @param listing output of {@code nft list chain}
+   * @param vips those of the family
    */
-  public static boolean take(String listing, int port, List<Vip> vips) {
+  public static boolean take(String listing, int port, Family family, List<Vip> vips) {
+    var otherFamily = Pattern.compile(family == Family.IPV4 ? "\\s(ip6|ipv6) " : "\\s(ip|ipv4) ");
     var sendsPort =
         Pattern.compile("(tcp|th) dport ([{][^}]*[^0-9])?" + port + "([^0-9].*)?(dnat|redirect)");
     return listing
         .lines()
         .map(line -> COMMENT.matcher(line).replaceFirst(""))
-        .filter(line -> !line.contains("ip6 ") && !line.contains("ipv6 "))
+        .filter(line -> !otherFamily.matcher(line).find())
         .filter(line -> sendsPort.matcher(line).find())
-        .anyMatch(line -> isForUs(line, vips));
+        .anyMatch(line -> isForUs(line, header(family) + " daddr", vips));
   }
 
-  private static boolean isForUs(String rule, List<Vip> vips) {
-    if (!rule.contains("ip daddr ")) {
+  private static String header(Family family) {
+    return family == Family.IPV4 ? "ip" : "ip6";
+  }
+
+  private static boolean isForUs(String rule, String destination, List<Vip> vips) {
+    if (!rule.contains(destination + " ")) {
       return true;
     }
     int target = rule.indexOf("dnat");
     String match = target < 0 ? rule : rule.substring(0, target);
-    return !match.contains("ip daddr != ")
+    return !match.contains(destination + " != ")
         && vips.stream()
-            .map(vip -> "ip daddr.*[^0-9.]" + Pattern.quote(vip.address().toString()) + "[^0-9./]")
+            .map(
+                vip ->
+                    destination
+                        + ".*[^0-9a-f.:]"
+                        + Pattern.quote(vip.address().toString())
+                        + "[^0-9a-f.:/]")
             .anyMatch(address -> Pattern.compile(address).matcher(match).find());
   }
 }

@@ -6,9 +6,11 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.port;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
+import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.List;
 
@@ -19,22 +21,40 @@ import java.util.List;
  * <p>The port changes after all filters, and changes back before them and before connection
  * tracking. So a firewall sees only the port that clients use. NAT cannot do that, because it
  * changes a destination only before the filters.
+ *
+ * <p>Each family has a table of its own. With one of the family inet, a fault of IPv6 would stop
+ * IPv4 too.
  */
-public record RedirectTable(PortSlot slot) {
-  /** A connection in the set {@code flows}, as a packet of its client shows it. */
-  private static final ConfigWord FLOW = word("ip daddr . ip saddr . tcp sport");
-
-  private static final ConfigWord REMEMBER = joined(word("update @flows { "), FLOW, word(" }"));
-
+public record RedirectTable(PortSlot slot, Family family) {
   /** The flags of an IP packet that must not be fragmented. */
   private static final int DONT_FRAGMENT = 0x4000;
 
+  /** With its family, as commands of nft need it. */
   public String name() {
-    return "mainstay_" + slot.number();
+    return table().text();
   }
 
   private ConfigWord table() {
-    return joined(word("mainstay_"), whole(slot.number()));
+    return joined(ip(), word(" mainstay_"), whole(slot.number()));
+  }
+
+  /** Whether the chain is one of this table. */
+  public boolean has(NatChain chain) {
+    return name().equals(chain.family() + " " + chain.table());
+  }
+
+  /** What nftables calls the family, and its header. */
+  private ConfigWord ip() {
+    return family == Family.IPV4 ? word("ip") : word("ip6");
+  }
+
+  /** A connection in the set {@code flows}, as a packet of its client shows it. */
+  private ConfigWord flow() {
+    return joined(ip(), word(" daddr . "), ip(), word(" saddr . tcp sport"));
+  }
+
+  private ConfigWord remember() {
+    return joined(word("update @flows { "), flow(), word(" }"));
   }
 
   /**
@@ -46,8 +66,8 @@ public record RedirectTable(PortSlot slot) {
     var file = new ConfigWriter();
     file.line(word("define client_port ="), port(clientPort));
     file.line(word("define haproxy_port ="), port(slot.redirectTarget()));
-    file.block(() -> sets(file), word("table ip"), table());
-    file.line(word("flush table ip"), table());
+    file.block(() -> sets(file), word("table"), table());
+    file.line(word("flush table"), table());
     file.block(
         () -> {
           claim(file, word("prerouting"));
@@ -61,32 +81,41 @@ public record RedirectTable(PortSlot slot) {
                     word("tcp flags & (syn | ack) == syn goto opening"));
                 file.line(
                     word("tcp dport $client_port"),
-                    FLOW,
+                    flow(),
                     word("@flows"),
-                    REMEMBER,
+                    remember(),
                     word("tcp dport set $haproxy_port"));
-                pathMtu(file, clientPort);
+                if (family == Family.IPV4) {
+                  pathMtu(file, clientPort);
+                } else {
+                  pathMtuOfIpv6(file, clientPort);
+                }
               },
               word("chain input"));
           file.block(
               () -> {
                 file.line(word("type filter hook output priority -350; policy accept;"));
                 file.line(
-                    word("tcp sport $haproxy_port ip saddr . ip daddr . tcp dport @flows"),
+                    word("tcp sport $haproxy_port"),
+                    ip(),
+                    word("saddr ."),
+                    ip(),
+                    word("daddr . tcp dport @flows"),
                     word("tcp sport set $client_port"));
               },
               word("chain reply"));
         },
-        word("table ip"),
+        word("table"),
         table());
     return file.text();
   }
 
-  private static void sets(ConfigWriter file) {
+  private void sets(ConfigWriter file) {
+    ConfigWord address = family == Family.IPV4 ? word("ipv4_addr") : word("ipv6_addr");
     // Agents of earlier releases share this set, and their entries have a timeout.
     file.block(
         () -> {
-          file.line(word("type ipv4_addr . inet_service"));
+          file.line(word("type"), address, word(". inet_service"));
           file.line(word("flags timeout"));
         },
         word("set redirected"));
@@ -94,7 +123,7 @@ public record RedirectTable(PortSlot slot) {
     // before it is tracked. HAProxy ends a connection whose client is silent for a minute.
     file.block(
         () -> {
-          file.line(word("type ipv4_addr . ipv4_addr . inet_service"));
+          file.line(word("type"), address, word("."), address, word(". inet_service"));
           file.line(word("flags dynamic, timeout; size 262144; timeout 3m; gc-interval 10s"));
         },
         word("set flows"));
@@ -105,12 +134,13 @@ public record RedirectTable(PortSlot slot) {
    * such as those of iptables at priority -100, cannot send it elsewhere. On other nodes than the
    * holder, the packets are for somebody else.
    */
-  private static void claim(ConfigWriter file, ConfigWord hook) {
+  private void claim(ConfigWriter file, ConfigWord hook) {
     file.block(
         () -> {
           file.line(word("type nat hook"), hook, word("priority -110; policy accept;"));
           file.line(
-              word("ip daddr . tcp dport @redirected fib daddr type local dnat to :$client_port"));
+              ip(),
+              word("daddr . tcp dport @redirected fib daddr type local dnat to :$client_port"));
         },
         word("chain"),
         hook);
@@ -120,21 +150,21 @@ public record RedirectTable(PortSlot slot) {
    * Decides at the SYN. Without a listening HAProxy, or with a full set, the API server answers.
    * "socket transparent 0" matches every ordinary socket, also one in TIME_WAIT.
    */
-  private static void opening(ConfigWriter file, boolean findsSockets) {
+  private void opening(ConfigWriter file, boolean findsSockets) {
     file.block(
         () -> {
           file.line(
               word("tcp dport set $haproxy_port"),
               findsSockets ? word("socket transparent 0") : word(""),
-              REMEMBER,
+              remember(),
               word("accept"));
           file.line(word("tcp dport set $client_port"));
         },
         word("chain to_haproxy"));
     file.block(
         () -> {
-          file.line(word("ip daddr . tcp dport @redirected jump to_haproxy"));
-          file.line(word("delete @flows {"), FLOW, word("}"));
+          file.line(ip(), word("daddr . tcp dport @redirected jump to_haproxy"));
+          file.line(word("delete @flows {"), flow(), word("}"));
         },
         word("chain opening"));
   }
@@ -155,6 +185,18 @@ public record RedirectTable(PortSlot slot) {
         whole(flags));
   }
 
+  /**
+   * The same for ICMPv6, where the quoted source port is at bit 384. IPv6 has no such flags, so the
+   * quoted urgent pointer of TCP, at bit 528, makes up for the change.
+   */
+  private void pathMtuOfIpv6(ConfigWriter file, int clientPort) {
+    file.line(
+        word("icmpv6 type packet-too-big @th,384,16 $client_port @th,528,16 0"),
+        word("ct reply ip6 saddr . ct reply ip6 daddr . ct reply proto-dst @flows"),
+        word("@th,384,16 set $haproxy_port @th,528,16 set"),
+        whole(Math.floorMod(clientPort - slot.redirectTarget(), 0xffff)));
+  }
+
   /** One line that replaces the entries. A line is one transaction: no packet sees an empty set. */
   public String fill(List<Vip> vips, int clientPort) {
     var file = new ConfigWriter();
@@ -166,18 +208,22 @@ public record RedirectTable(PortSlot slot) {
               word(" . "),
               port(clientPort),
               word(" };"));
-      file.line(word("add element ip"), table(), entry);
+      file.line(word("add element"), table(), entry);
     }
     return (flush() + "; " + file.text().replace('\n', ' ')).strip();
   }
 
   /** Removes all entries. The API server of this node then answers new connections. */
   public String flush() {
-    return "flush set ip " + name() + " redirected";
+    return "flush set " + name() + " redirected";
+  }
+
+  public String delete() {
+    return "delete table " + name();
   }
 
   /** Fails if somebody has removed the table. It is no transaction. */
   public String check() {
-    return "list set ip " + name() + " redirected";
+    return "list set " + name() + " redirected";
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.addresses.VrrpCounters;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.testing.Golden;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RedirectTableTest {
   private static final Vrrp VRRP = vrrp("192.0.2.100", "eth0", 254);
 
-  private final RedirectTable table = new RedirectTable(new PortSlot(1));
+  private final RedirectTable table = new RedirectTable(new PortSlot(1), Family.IPV4);
 
   @Test
   void writesTables() throws IOException {
@@ -25,6 +26,8 @@ class RedirectTableTest {
 
     // Then
     golden.expect("redirect.nft", table.create(6443, true));
+    golden.expect(
+        "redirect-ipv6.nft", new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, true));
     golden.expect("vrrp.nft", new VrrpCounters(new PortSlot(1), List.of(VRRP)).create());
     golden.expectNoOtherFiles();
   }

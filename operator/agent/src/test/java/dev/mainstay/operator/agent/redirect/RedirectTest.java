@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Connections to the API servers' port of a virtual IP reach the load balancers. */
 class RedirectTest {
   private static final ConfigBuilder CONFIG = keepalived().redirecting();
+  private static final ConfigBuilder DUAL_STACK =
+      keepalived(vrrp("192.0.2.100", "eth0", 254), vrrp("2001:db8::100", "eth0", 254))
+          .redirecting();
   private static final String OK = "HTTP/1.1 200 OK\r\n\r\n3\n";
   private static final String API =
       "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
@@ -186,6 +189,48 @@ class RedirectTest {
     // Then
 
     assertThat(redirect.standsIn(observe(two.redirecting(), false, false))).isTrue();
+  }
+
+  @Test
+  void tableOfIpv6IsDeletedWithItsLastAddress() {
+    // Given
+    redirect.next(observe(DUAL_STACK, true, false));
+
+    // When
+    rounds(3, true);
+
+    // Then
+    assertThat(transactions())
+        .satisfiesExactly(
+            ipv4 -> assertThat(ipv4).endsWith("ip mainstay_0 redirected { 192.0.2.100 . 6443 };"),
+            ipv6 ->
+                assertThat(ipv6).endsWith("ip6 mainstay_0 redirected { 2001:db8::100 . 6443 };"),
+            end -> assertThat(end).isEqualTo("nft delete table ip6 mainstay_0"));
+  }
+
+  @Test
+  void tableThatAnEarlierAgentHasLeftIsDeletedOnce() {
+    // Given
+    node.natChains.add(new NatChain("ip6", "mainstay_0", "output", "output", -110));
+
+    // When
+    rounds(3, true);
+
+    // Then
+    assertThat(node.done).containsOnlyOnce("nft delete table ip6 mainstay_0");
+  }
+
+  @Test
+  void kernelWithoutIpv6RedirectsIpv4() {
+    // Given
+    node.refusedInput = "table ip6";
+
+    // When
+    redirect.next(observe(DUAL_STACK, true, false));
+
+    // Then
+    assertThat(transactions()).singleElement().asString().contains("192.0.2.100");
+    assertThat(redirect.problem()).startsWith("nft, for IPv6: ");
   }
 
   private void rounds(int count, boolean balanced) {

@@ -1,0 +1,162 @@
+package dev.mainstay.operator.agent.redirect;
+
+import dev.mainstay.operator.agent.config.ConfigRefusals;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Keeps the table of one family in the kernel, and finds out why it does not work. */
+final class TableKeeper {
+  private static final int SEARCH_MILLIS = 30_000;
+
+  /** Every second round. The table is gone after "systemctl restart nftables". */
+  private static final int CHECK_MILLIS = 1100;
+
+  private final Node node;
+  private final Consumer<String> log;
+  private final RedirectTable table;
+  private final Runnable meanwhile;
+  private String problem = "";
+
+  /** The line that last wrote the entries; empty text if they are not known. */
+  private String entries = "";
+
+  /** The port for which this process has written the rules; 0 for none. */
+  private int rulesPort;
+
+  private long checked;
+  private long searched = -SEARCH_MILLIS;
+
+  /** Whether the kernel is known not to have the table. */
+  private boolean absent;
+
+  TableKeeper(Machine machine, Family family, Runnable meanwhile) {
+    this.meanwhile = meanwhile;
+    this.node = machine.node();
+    this.log = machine.log();
+    this.table = new RedirectTable(machine.slot(), family);
+  }
+
+  String problem() {
+    return problem;
+  }
+
+  void forgetProblem() {
+    problem = "";
+  }
+
+  /** Redirects the port of these virtual IPs, and of no others. */
+  void fill(List<Vip> vips, int port, long millis) {
+    absent = false;
+    String wanted = table.fill(vips, port);
+    String error = isWritten(wanted, millis) ? "" : write(wanted, port);
+    entries = error.isEmpty() ? wanted : "";
+    if (!error.isEmpty()) {
+      searched = millis - SEARCH_MILLIS;
+      report(port, (table.family() == Family.IPV4 ? "nft: " : "nft, for IPv6: ") + reason(error));
+    } else if (millis - searched >= SEARCH_MILLIS) {
+      searched = millis;
+      report(port, rival(vips, port));
+    }
+  }
+
+  void flush() {
+    absent = false;
+    if (!entries.equals(table.flush())) {
+      String error = node.nft(table.flush());
+      entries = error.isEmpty() || error.contains("No such file") ? table.flush() : "";
+    }
+  }
+
+  private boolean isWritten(String wanted, long millis) {
+    if (!wanted.equals(entries)) {
+      return false;
+    }
+    if (millis - checked < CHECK_MILLIS) {
+      return true;
+    }
+    checked = millis;
+    return node.nft(table.check()).isEmpty();
+  }
+
+  /** Returns the error of nft, or empty text. */
+  private String write(String wanted, int port) {
+    if (port == rulesPort && node.nft(wanted).isEmpty()) {
+      return "";
+    }
+    boolean findsSockets = create(port, true).ok();
+    if (!findsSockets) {
+      Node.Output created = create(port, false);
+      if (!created.ok()) {
+        return created.text();
+      }
+      log.accept("the kernel lacks the module nft_socket: the redirect needs a running agent");
+    }
+    rulesPort = port;
+    String error = node.nft(wanted);
+    if (error.isEmpty()) {
+      log.accept(
+          "port %d of the virtual IPs goes to the load balancers (nftables table %s)"
+              .formatted(port, table.name()));
+    }
+    return error;
+  }
+
+  private Node.Output create(int port, boolean findsSockets) {
+    return node.run(List.of("nft", "-f", "-"), table.create(port, findsSockets));
+  }
+
+  private static String reason(String error) {
+    String first = error.lines().findFirst().orElse("");
+    int at = first.indexOf("Error: ");
+    return ConfigRefusals.plain(at < 0 ? first : first.substring(at + "Error: ".length()));
+  }
+
+  private String rival(List<Vip> vips, int port) {
+    return node.natChains().stream()
+        .filter(chain -> NatConflicts.comesFirst(chain, table.family()))
+        .filter(
+            chain -> {
+              // One process for each chain takes long on a busy node.
+              meanwhile.run();
+              return NatConflicts.take(
+                  node.run("nft", "list", "chain", chain.family(), chain.table(), chain.name())
+                      .text(),
+                  port,
+                  table.family(),
+                  vips);
+            })
+        .findFirst()
+        .map(chain -> ConfigRefusals.plain(NatConflicts.problem(chain)))
+        .orElse("");
+  }
+
+  private void report(int port, String found) {
+    if (!found.isEmpty() && !found.equals(problem)) {
+      log.accept(
+          "port %d of the virtual IPs does not lead to the load balancers: %s"
+              .formatted(port, found));
+    }
+    problem = found;
+  }
+
+  /** For a family without virtual IPs. An earlier agent may have left its table behind. */
+  void removeIfThere() {
+    if (!absent && (rulesPort > 0 || node.natChains().stream().anyMatch(table::has))) {
+      remove();
+    }
+    absent = true;
+    problem = "";
+  }
+
+  void remove() {
+    if (!absent) {
+      var _ = node.nft(table.delete());
+    }
+    entries = "";
+    rulesPort = 0;
+  }
+}
