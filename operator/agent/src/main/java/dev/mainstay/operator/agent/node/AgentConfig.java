@@ -90,7 +90,7 @@ public record AgentConfig(NodeConfig all, NodeConfig ipv4, String hash) {
       return List.of();
     }
     return isKeepalived()
-        ? ipv4.vrrp().stream().map(v -> new Peers(v.address(), v.source(), v.peers())).toList()
-        : ipv4.peers();
+        ? all.vrrp().stream().map(v -> new Peers(v.address(), v.source(), v.peers())).toList()
+        : all.peers();
   }
 }

@@ -27,7 +27,10 @@ record ClientList(IpAddress address, boolean held, Clients clients) {
   private static final String HELD = "held";
   private static final String RELEASED = "released";
 
-  /** The page {@code /clients}: one line for each list. */
+  /**
+   * The page {@code /clients}: one line for each list. Agents that know only IPv4 never see a line
+   * for IPv6, because a node gets only the lists of the family in which it asks.
+   */
   static String format(List<ClientList> lists) {
     var text = new StringBuilder(FIRST_LINE);
     for (ClientList list : lists) {
@@ -54,24 +57,25 @@ record ClientList(IpAddress address, boolean held, Clients clients) {
     List<String> lines = body.lines().limit(MOST_ADDRESSES + 1).toList();
     for (String line : lines) {
       String[] words = line.split(" ", 4);
-      Optional<Clients> clients =
-          words.length == 3 && (words[1].equals(HELD) || words[1].equals(RELEASED))
-              ? clients(words[2])
-              : Optional.empty();
-      if (clients.isEmpty()) {
+      if (words.length != 3 || !(words[1].equals(HELD) || words[1].equals(RELEASED))) {
         return Optional.empty();
       }
-      IpAddress.parse(words[0])
-          .ifPresent(ip -> lists.add(new ClientList(ip, words[1].equals(HELD), clients.get())));
+      Optional<IpAddress> address = IpAddress.parse(words[0]);
+      if (address.isPresent()) {
+        Optional<Clients> clients = clients(address.get(), words[2]);
+        if (clients.isEmpty()) {
+          return Optional.empty();
+        }
+        lists.add(new ClientList(address.get(), words[1].equals(HELD), clients.get()));
+      }
     }
     int total = lists.stream().mapToInt(list -> list.clients.size()).sum();
     return total > LIMIT || lines.size() > MOST_ADDRESSES ? Optional.empty() : Optional.of(lists);
   }
 
-  private static Optional<Clients> clients(String base64) {
+  private static Optional<Clients> clients(IpAddress address, String base64) {
     try {
-      byte[] bytes = Base64.getDecoder().decode(base64);
-      return bytes.length % Long.BYTES == 0 ? Optional.of(Clients.of(bytes)) : Optional.empty();
+      return Clients.of(address.family(), Base64.getDecoder().decode(base64));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

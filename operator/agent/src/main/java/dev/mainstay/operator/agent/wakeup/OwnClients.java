@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** Lists this node's client connections for the other nodes. Safe for concurrent use. */
 public final class OwnClients {
@@ -125,17 +124,17 @@ public final class OwnClients {
 
   /** Sorts connections by virtual IP. The keys are the JDK's, because thousands are looked up. */
   private static final class Collector {
-    private final Map<InetAddress, LongStream.Builder> entries = new HashMap<>();
+    private final Map<InetAddress, Clients.Builder> entries = new HashMap<>();
     private int count;
 
     Collector(AgentConfig config) {
-      config.wakeUps().forEach(vip -> entries.put(vip.address().inet(), LongStream.builder()));
+      config.wakeUps().forEach(vip -> entries.put(vip.address().inet(), new Clients.Builder()));
     }
 
     /** Returns false at the first client above the limit. */
     boolean add(Tcp.Connection connection) {
       InetAddress address = connection.local().getAddress();
-      LongStream.Builder list = entries.get(address);
+      Clients.Builder list = entries.get(address);
       // A client on this node has the virtual IP as its own address, so no packet can reach it.
       if (list == null || address.equals(connection.remote().getAddress())) {
         return true;
@@ -143,15 +142,14 @@ public final class OwnClients {
       if (++count > ClientList.LIMIT) {
         return false;
       }
-      list.add(Clients.entry(connection.remote(), connection.local().getPort()));
+      list.add(connection.remote(), connection.local().getPort());
       return true;
     }
 
     /** Without addresses that have no client. */
     Map<IpAddress, Clients> byAddress() {
       Map<IpAddress, Clients> all = new HashMap<>();
-      entries.forEach(
-          (ip, list) -> all.put(IpAddress.of(ip.getAddress()), Clients.of(list.build())));
+      entries.forEach((ip, list) -> all.put(IpAddress.of(ip.getAddress()), list.build()));
       all.values().removeIf(list -> list.size() == 0);
       return all;
     }

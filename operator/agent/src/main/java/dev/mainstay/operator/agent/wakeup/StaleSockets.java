@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.wakeup;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 
 /** Closes the sockets that the kernel keeps on a virtual IP after this node has lost it. */
 record StaleSockets(Machine machine) {
@@ -10,7 +11,8 @@ record StaleSockets(Machine machine) {
   void closeLocalClients(IpAddress address, Ports ports) {
     close(
         address,
-        "dst %s and ( dport = :%d or dport = :%d )".formatted(address, ports.client(), ports.api()),
+        "dst %s and ( dport = :%d or dport = :%d )"
+            .formatted(host(address), ports.client(), ports.api()),
         "local clients");
   }
 
@@ -26,6 +28,11 @@ record StaleSockets(Machine machine) {
         "other clients");
   }
 
+  /** Without brackets, ss takes the last group of an IPv6 address for a port. */
+  private static String host(IpAddress address) {
+    return address.family() == Family.IPV4 ? address.toString() : "[" + address + "]";
+  }
+
   private void close(IpAddress address, String filter, String whose) {
     // ss prints each socket, and many thousands of lines would not fit into the heap.
     String count =
@@ -35,7 +42,7 @@ record StaleSockets(Machine machine) {
                 "sh",
                 "-c",
                 "ss -K -H -t -n state connected \"$0\" | wc -l",
-                "src %s and %s".formatted(address, filter))
+                "src %s and %s".formatted(host(address), filter))
             .text()
             .strip();
     if (!count.equals("0")) {

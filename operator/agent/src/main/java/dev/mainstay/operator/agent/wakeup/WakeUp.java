@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /**
  * Makes the clients of a former holder reconnect.
@@ -153,13 +152,13 @@ public final class WakeUp {
    */
   private void send(Burst burst) {
     Clients clients = burst.clients();
-    LongStream.Builder accepted = LongStream.builder();
+    var accepted = new Clients.Builder();
     Optional<IOException> failure = Optional.empty();
     try (Tcp.Sender sender = tcp.sender(burst.address())) {
       for (int i = 0; i < clients.size(); i++) {
         try {
           sender.send(burst.segment(), clients.serverPort(i), clients.client(i));
-          accepted.add(Clients.entry(clients.client(i), clients.serverPort(i)));
+          accepted.add(clients.client(i), clients.serverPort(i));
         } catch (IOException e) {
           failure = Optional.of(e);
         }
@@ -167,7 +166,7 @@ public final class WakeUp {
     } catch (IOException e) {
       failure = Optional.of(e);
     }
-    Clients sent = Clients.of(accepted.build());
+    Clients sent = accepted.build();
     segments.addAndGet(sent.size());
     errors.addAndGet(clients.size() - sent.size());
     plan.sent(burst.address(), sent, machine.time().millis());

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Decides whom this node wakes. A node that gets an address wakes every client that another node
@@ -102,11 +101,7 @@ final class WakeUpPlan {
   synchronized void sent(IpAddress address, Clients clients, long millis) {
     Move move = moves.get(address);
     if (move != null && millis - move.millis <= MOVE_MILLIS) {
-      Clients distinct =
-          Clients.of(
-              IntStream.range(0, clients.size())
-                  .mapToLong(i -> Clients.entry(clients.client(i), 0)));
-      moves.put(address, new Move(move.millis, move.woken.plus(distinct)));
+      moves.put(address, new Move(move.millis, move.woken.plus(clients.withoutServerPorts())));
     }
   }
 

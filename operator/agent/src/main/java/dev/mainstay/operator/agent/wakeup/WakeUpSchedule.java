@@ -27,6 +27,9 @@ final class WakeUpSchedule {
   /** An address that moves all the time must not fill the heap. The oldest list is dropped. */
   private static final int MOST_BATCHES = 16;
 
+  /** As much as that many full lists of IPv4 take. Those of IPv6 are larger. */
+  private static final int MOST_BYTES = MOST_BATCHES * ClientList.LIMIT * Long.BYTES;
+
   /** Segments that are sent together. */
   record Burst(IpAddress address, Clients clients, TcpSegment segment) {}
 
@@ -51,10 +54,14 @@ final class WakeUpSchedule {
     if (clients.size() == 0) {
       return;
     }
-    if (batches.size() == MOST_BATCHES) {
+    batches.add(new Batch(address, clients, millis + PAUSE_MILLIS.getFirst()));
+    while (batches.size() > MOST_BATCHES || (batches.size() > 1 && usedBytes() > MOST_BYTES)) {
       batches.removeFirst();
     }
-    batches.add(new Batch(address, clients, millis + PAUSE_MILLIS.getFirst()));
+  }
+
+  private int usedBytes() {
+    return batches.stream().mapToInt(batch -> batch.clients.usedBytes()).sum();
   }
 
   /** For an address that this node no longer has. */
