@@ -8,6 +8,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 
 /** Handshakes over real sockets. For one thread. */
 final class TcpHandshakes implements Handshakes {
@@ -29,6 +30,8 @@ final class TcpHandshakes implements Handshakes {
     } catch (IOException e) {
       channel.close();
       failed(e);
+    } catch (UnsupportedAddressTypeException e) {
+      throw new IOException("this node has no IPv6", e);
     }
   }
 

@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -79,8 +78,8 @@ public final class PageServer implements AutoCloseable {
   public PageServer(InetSocketAddress at, Pages pages, LongSupplier millis) throws IOException {
     this.pages = pages;
     this.millis = millis;
-    // IPv4 only: a kernel without IPv6 has no socket for both.
-    this.server = ServerSocketChannel.open(StandardProtocolFamily.INET).socket();
+    // One socket for both families. If the kernel has no IPv6, the JDK opens one for IPv4.
+    this.server = ServerSocketChannel.open().socket();
     server.setReuseAddress(true);
     server.bind(at, BACKLOG);
   }

@@ -57,7 +57,7 @@ public final class ConnectionPool {
   public Optional<HttpConnection.Answer> answer(
       InetSocketAddress server, String path, String headers, Duration patience) {
     String request =
-        "GET " + path + " HTTP/1.1\r\nHost: " + server.getHostString() + "\r\n" + headers + "\r\n";
+        "GET " + path + " HTTP/1.1\r\nHost: " + host(server) + "\r\n" + headers + "\r\n";
     long end = nanos.getAsLong() + patience.toNanos();
     closeUnused();
     Idle kept = idle.remove(server);
@@ -65,6 +65,11 @@ public final class ConnectionPool {
         kept == null ? Optional.empty() : ask(server, kept.connection(), request, end);
     // The server may have restarted since the last request. Then a new connection works.
     return answer.or(() -> opened(server, end).flatMap(fresh -> ask(server, fresh, request, end)));
+  }
+
+  private static String host(InetSocketAddress server) {
+    String host = server.getHostString();
+    return host.contains(":") ? "[" + host + "]" : host;
   }
 
   private Optional<HttpConnection> opened(InetSocketAddress server, long end) {
