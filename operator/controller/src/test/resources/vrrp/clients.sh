@@ -5,6 +5,7 @@
 #   inner   a pod on cp-1, to which the other nodes have a route
 mount -o remount,rw /proc/sys
 ulimit -n 8000
+vip=${vip:-192.0.2.100}
 
 host() {
   ip netns add "$1"
@@ -50,6 +51,7 @@ defaults
     timeout client 1h
 frontend all
     bind *:6443,*:9440,127.0.0.1:9441-9442
+    bind :::6443,:::9440 v6only
     http-request return status 200 content-type text/plain string "ok"
 END
 for i in 1 2 3; do
@@ -68,14 +70,14 @@ eventually() {
 
 # open HOST NUMBER: whether it has that many connections to the virtual IP
 open() {
-  [ "$(ip netns exec "$1" ss -Htn state established dst 192.0.2.100:6443 | wc -l)" = "$2" ]
+  [ "$(ip netns exec "$1" ss -Htn state established dst "[$vip]:6443" | wc -l)" = "$2" ]
 }
 
 # connect HOST NUMBER
 connect() {
   # shellcheck disable=SC2016 # the inner shell expands it
-  ip netns exec "$1" bash -c 'for ((i = 0; i < $0; i++)); do exec {fd}<>/dev/tcp/192.0.2.100/6443; done
-    sleep 600' "$2" >/dev/null &
+  ip netns exec "$1" bash -c 'for ((i = 0; i < $0; i++)); do exec {fd}<>"/dev/tcp/$1/6443"; done
+    sleep 600' "$2" "$vip" >/dev/null &
   eventually open "$1" "$2" || echo "$1 cannot connect"
 }
 
@@ -87,11 +89,12 @@ woken() {
 }
 
 has_address() {
-  ip -n "$1" -o addr show to 192.0.2.100 | grep -q .
+  ip -n "$1" -o addr show to "$vip" | grep -q .
 }
 
+# redirects NODE [FAMILY]
 redirects() {
-  ip netns exec "$1" nft list set ip mainstay_0 redirected | grep -q 192.0.2.100
+  ip netns exec "$1" nft list set "${2:-ip}" mainstay_0 redirected | grep -q "$vip"
 }
 
 # shows NODE PATH TEXT: whether a page of its agent has the text

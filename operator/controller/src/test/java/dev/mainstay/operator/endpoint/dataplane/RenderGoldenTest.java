@@ -63,6 +63,7 @@ class RenderGoldenTest {
           preempt                 | main     | 0    | 2     | 192.0.2.100                        | port: 8443, failover: {preempt: true}
           port-of-the-api-servers | main     | 0    | 3     | 192.0.2.100                        | ''
           two-addresses-slot-1    | second   | 1    | 3     | 192.0.2.100 2001:db8:0:0:1:0:0:100 | port: 8443, failover: {profile: Fast}
+          ipv6-port-of-the-api-servers | main | 0  | 3     | 2001:db8::100                      | ''
           """)
   void rendersOneFilePerCandidate(
       String name, String endpoint, int slot, int nodes, String addresses, String fields)
