@@ -28,7 +28,8 @@ class RedirectTableTest {
     golden.expect("redirect.nft", table.create(6443, true));
     golden.expect(
         "redirect-ipv6.nft", new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, true));
-    golden.expect("vrrp.nft", new VrrpCounters(new PortSlot(1), List.of(VRRP)).create());
+    golden.expect(
+        "vrrp.nft", new VrrpCounters(new PortSlot(1), Family.IPV4, List.of(VRRP)).create());
     golden.expectNoOtherFiles();
   }
 
