@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 public record AddressPoolSpec(
     @Size(min = 1, max = 64)
         @JsonPropertyDescription(
-            "Free addresses of a subnet of the nodes, at most 64 in all. Each entry is an address, a"
-                + " range like 192.0.2.200-192.0.2.231, or a prefix like 192.0.2.224/28. An address"
-                + " that is taken out stays with its Service.")
+            "Free IPv4 or IPv6 addresses of the nodes' subnets, at most 64 in all. Each entry is an"
+                + " address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123."
+                + " An address that is taken out stays with its Service.")
         List<@Size(min = 1, max = 253) String> addresses,
     @Size(min = 1, max = 40)
         @Pattern("^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$")

@@ -62,5 +62,7 @@ public record AddressPoolStatus(
       @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the Node.") String name,
       @Size(max = 45) @JsonPropertyDescription("Its InternalIP.") @Nullable String address,
       @JsonPropertyDescription("Whether it can hold addresses now.") boolean ready,
-      @Size(max = 512) @JsonPropertyDescription("Why it cannot.") @Nullable String problem) {}
+      @Size(max = 512)
+          @JsonPropertyDescription("Why it cannot, or why it can hold only IPv4 addresses.")
+          @Nullable String problem) {}
 }

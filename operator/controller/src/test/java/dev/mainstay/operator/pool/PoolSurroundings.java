@@ -49,6 +49,12 @@ public final class PoolSurroundings {
   /** What each node has on its interface beside its own address. */
   public final List<IpPrefix> otherAddresses = new ArrayList<>();
 
+  /** Nodes that also have the address 2001:db8::1N/64. */
+  public final Set<String> withIpv6 = new HashSet<>();
+
+  /** Those of them on which it is temporary. */
+  public final Set<String> temporary = new HashSet<>();
+
   public boolean ipvsFound;
 
   /** The configuration that a node runs. */
@@ -83,7 +89,7 @@ public final class PoolSurroundings {
   public ControlPlaneEndpoint askForVirtualIp(String address) {
     var endpoint = new ControlPlaneEndpoint();
     endpoint.setMetadata(new ObjectMetaBuilder().withName("main").build());
-    endpoint.setSpec(Specs.of("port: 8443, virtualIPs: [{address: %s}]".formatted(address)));
+    endpoint.setSpec(Specs.of("port: 8443, virtualIPs: [{address: '%s'}]".formatted(address)));
     endpoints.add(endpoint);
     return endpoint;
   }
@@ -135,12 +141,17 @@ public final class PoolSurroundings {
         .forEach(use -> addresses.add(new PoolReport.Address(use.address(), state, "")));
     List<IpPrefix> own = new ArrayList<>(otherAddresses);
     own.addFirst(new IpPrefix(node.internalIp().orElseThrow(), 24));
+    IpAddress ipv6 = IpAddress.of("2001:db8::1" + node.name().substring(1));
+    if (withIpv6.contains(node.name())) {
+      own.add(new IpPrefix(ipv6, 64));
+    }
+    List<IpAddress> unstable = temporary.contains(node.name()) ? List.of(ipv6) : List.of();
     return new PoolReport(
         node.name(),
         config.map(c -> ConfigHash.of(c.text())).orElse(""),
         "",
         ipvsFound,
-        List.of(new PoolReport.Nic("eth0", own)),
+        List.of(new PoolReport.Nic("eth0", own, unstable)),
         addresses);
   }
 }

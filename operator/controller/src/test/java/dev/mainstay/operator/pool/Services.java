@@ -53,6 +53,7 @@ public final class Services {
           spec.setIpFamilyPolicy(value + "DualStack");
           spec.setIpFamilies(List.of("IPv4", "IPv6"));
         }
+        case "families" -> spec.setIpFamilies(List.of(value.split(",", -1)));
         case "status" -> service.setStatus(status(List.of(IpAddress.of(value)), List.of()));
         default -> annotations.put(key, value);
       }

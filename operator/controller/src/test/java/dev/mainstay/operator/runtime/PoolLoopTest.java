@@ -102,7 +102,7 @@ class PoolLoopTest {
             text.map(ConfigHash::of).orElse(""),
             "",
             false,
-            List.of(new PoolReport.Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24")))),
+            List.of(new PoolReport.Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24")), List.of())),
             text.stream()
                 .flatMap(config -> PoolConfig.read(config).uses().stream())
                 .map(use -> new PoolReport.Address(use.address(), State.HOLDS, ""))

@@ -7,6 +7,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Asks by ARP who has the addresses. It never waits: one round sends the probes, and a later one
- * reads the replies. Each check also asks for the peers' own addresses, to learn their hardware
- * addresses.
+ * Asks who has the addresses, by ARP or by neighbour discovery. It never waits: one round sends the
+ * probes, and a later one reads the replies. Each check also asks for the peers' own addresses, to
+ * learn their hardware addresses.
  */
 final class ArpCheck {
   /** Neighbours answer within a millisecond; the rest is for a busy machine. */
@@ -83,22 +84,30 @@ final class ArpCheck {
       return;
     }
     var _ = arp.replies(); // the buffer is full of old frames
-    List<Duty> duties = due.stream().limit(AT_ONCE).toList();
+    List<Duty> duties = new ArrayList<>();
     Set<IpAddress> probed = new HashSet<>();
-    try {
-      for (Duty duty : duties) {
-        String mac = duty.link(links).map(Link::mac).orElse("");
-        // Nobody asks by ARP on an interface without a hardware address.
-        for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(duty)) {
-          if (probed.add(address)) {
-            arp.probe(duty.seat().nic(), mac, address);
-          }
+    for (Duty duty : due) {
+      try {
+        if (duties.size() < AT_ONCE) {
+          probe(duty, links, probed);
+          duties.add(duty);
         }
+      } catch (IOException e) {
+        fail(duty, e); // the other family, or another interface, may still work
       }
-      asked = duties;
-      askedAt = time.millis();
-    } catch (IOException e) {
-      fail(e);
+    }
+    asked = duties;
+    askedAt = time.millis();
+  }
+
+  private void probe(Duty duty, List<Link> links, Set<IpAddress> probed) throws IOException {
+    String mac = duty.link(links).map(Link::mac).orElse("");
+    // Nobody asks on an interface without a hardware address.
+    for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(duty)) {
+      if (!probed.contains(address)) {
+        arp.probe(duty.seat().nic(), mac, address);
+        probed.add(address);
+      }
     }
   }
 
@@ -119,13 +128,13 @@ final class ArpCheck {
     for (Arp.Reply reply : arp.replies()) {
       replies.computeIfAbsent(reply.address(), _ -> new TreeSet<>()).add(reply.from());
     }
-    try {
-      for (Duty duty : asked) {
+    for (Duty duty : asked) {
+      try {
         String stranger = stranger(duty, replies);
         known.put(duty.address(), of(duty.address()).after(stranger, time.millis()));
+      } catch (IOException e) {
+        fail(duty, e);
       }
-    } catch (IOException e) {
-      fail(e);
     }
     asked = List.of();
   }
@@ -143,9 +152,9 @@ final class ArpCheck {
     return strangers.isEmpty() ? "" : strangers.first();
   }
 
-  private void fail(IOException e) {
+  private void fail(Duty duty, IOException e) {
     problem =
-        "the agent cannot ask by ARP (%s): check the interface, and that it has NET_RAW"
-            .formatted(e.getMessage());
+        "the agent cannot ask who has %s (%s): check the interface %s, and that it has NET_RAW"
+            .formatted(duty.address(), e.getMessage(), duty.seat().nic());
   }
 }

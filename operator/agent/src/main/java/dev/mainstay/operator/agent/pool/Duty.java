@@ -48,7 +48,7 @@ record Duty(
 
   /** Whether the operator lets this node hold the address. */
   boolean isOffered() {
-    return speaker && use.isPresent();
+    return speaker && !seat.joining() && use.isPresent();
   }
 
   /** The seat's interface, if it has the source address. */

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import java.util.ArrayList;
@@ -9,18 +10,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The table of nftables that lets only the ports of Services answer on a pool's addresses. */
-record FilterTable(PoolSlot slot) {
+/**
+ * The table of nftables that lets only the ports of Services answer on a pool's addresses of one
+ * family. A table of the family inet would need IPv6 in the kernel.
+ */
+record FilterTable(PoolSlot slot, Family family) {
   /** Number of rules in the table. */
   static final int RULES = 6;
 
+  /** The kernel lists the rules of only the first table with a name, so the names differ. */
   String name() {
-    return "mainstay_pool_" + slot.number();
+    return "mainstay_pool_" + slot.number() + (family == Family.IPV4 ? "" : "_ipv6");
+  }
+
+  private String ip() {
+    return family == Family.IPV4 ? "ip" : "ip6";
   }
 
   /** One transaction that replaces the table. Without addresses it only deletes it. */
   String replace(Map<IpAddress, List<ServicePort>> open) {
-    String delete = "table ip %1$s\ndelete table ip %1$s\n".formatted(name());
+    String delete = "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(ip(), name());
     if (open.isEmpty()) {
       return delete;
     }
@@ -39,32 +48,35 @@ record FilterTable(PoolSlot slot) {
    * prerouting runs after connection tracking (-200) and before kube-proxy changes the destination
    * (-100), so it also covers node ports. input runs after kube-proxy has rejected the clients of a
    * Service without pods (0). What still has the address there would reach a program of the node.
-   * Replies pass, because the holder's own connections to the address also come from it.
+   * Replies pass, because the holder's own connections to the address also come from it. ICMP
+   * passes too: IPv6 needs it to find neighbours and the size of packets.
    */
   private String table(List<String> addresses, List<String> ports) {
+    String type = family == Family.IPV4 ? "ipv4_addr" : "ipv6_addr";
+    int icmp = family == Family.IPV4 ? 1 : 58;
     return """
-      table ip %s {
+      table %1$s %2$s {
           set addresses {
-              type ipv4_addr;%s
+              type %3$s;%4$s
           }
           set ports {
-              type ipv4_addr . inet_proto . inet_service;%s
+              type %3$s . inet_proto . inet_service;%5$s
           }
           chain prerouting {
               type filter hook prerouting priority -120; policy accept;
-              ip daddr != @addresses accept
+              %1$s daddr != @addresses accept
               ct state established,related accept
-              ip daddr . meta l4proto . th dport @ports accept
-              meta l4proto != 1 drop
+              %1$s daddr . meta l4proto . th dport @ports accept
+              meta l4proto != %6$s drop
           }
           chain input {
               type filter hook input priority 20; policy accept;
               ct direction reply accept
-              ip daddr @addresses meta l4proto != 1 drop
+              %1$s daddr @addresses meta l4proto != %6$s drop
           }
       }
       """
-        .formatted(name(), elements(addresses), elements(ports));
+        .formatted(ip(), name(), type, elements(addresses), elements(ports), icmp);
   }
 
   /** By number, because the image has no /etc/protocols. */

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import java.util.List;
@@ -16,17 +18,26 @@ final class Fitness {
   /** While kube-proxy restarts, its rules still work. */
   static final int MEMORY_MILLIS = 120_000;
 
-  private static final List<Integer> CLUSTER = List.of(PROXY_PORT);
   private static final Pattern PODS = Pattern.compile("\"localEndpoints\"\\s*:\\s*(\\d)");
 
   private Fitness() {}
+
+  /** A health port. kube-proxy serves each family on its own, so they may answer differently. */
+  record Port(Family family, int number) {}
 
   /** The last answer of a port, and when it came. */
   record Result(boolean good, long millis) {}
 
   /** The ports that have to be asked for a use. */
-  static List<Integer> ports(Use use) {
-    return use.healthPorts().isEmpty() ? CLUSTER : use.healthPorts();
+  static List<Port> ports(Use use) {
+    List<Integer> numbers = use.healthPorts().isEmpty() ? List.of(PROXY_PORT) : use.healthPorts();
+    return numbers.stream().map(number -> new Port(use.address().family(), number)).toList();
+  }
+
+  /** kube-proxy answers 503 if one family is unwell. Newer versions say in the body which one. */
+  static boolean isHealthy(Family family, Answer answer) {
+    String fine = "(?i)\"" + family + "\"\\s*:\\s*\\{[^}]*\"healthy\"\\s*:\\s*true";
+    return answer.status() != 503 || Pattern.compile(fine).matcher(answer.body()).find();
   }
 
   /** kube-proxy answers 503 both without pods and while it is unwell, so only the body counts. */
@@ -41,14 +52,14 @@ final class Fitness {
    * @param released whether keepalived may have the address now. It then keeps it while the first
    *     answer is missing, after a restart of the agent or a change of the policy
    */
-  static State of(Duty duty, boolean released, Map<Integer, Result> results, long millis) {
+  static State of(Duty duty, boolean released, Map<Port, Result> results, long millis) {
     if (!duty.isOffered()) {
       return State.WAITING;
     }
     Use use = duty.use().orElseThrow();
     boolean local = !use.healthPorts().isEmpty();
     boolean trusted = released && millis - duty.since() < MEMORY_MILLIS;
-    for (int port : ports(use)) {
+    for (Port port : ports(use)) {
       Result result = results.get(port);
       if (result == null || millis - result.millis() >= MEMORY_MILLIS) {
         if (!trusted) {

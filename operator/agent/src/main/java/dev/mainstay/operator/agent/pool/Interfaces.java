@@ -55,7 +55,11 @@ final class Interfaces {
         }
       }
       if (link.up() && !link.loopback()) {
-        nics.add(new Nic(link.name(), own));
+        nics.add(
+            new Nic(
+                link.name(),
+                own,
+                link.unstable().stream().filter(address -> !held.contains(address)).toList()));
       }
     }
     return nics;

@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
@@ -33,7 +34,8 @@ final class PoolAgent {
   private final TrackFiles tracks;
   private final PoolLoader loader;
   private final ArpCheck arp;
-  private final PortFilter filter;
+  private final List<PortFilter> filters;
+  private final Strays strays;
   private final PoolKeepalived keepalived;
   private final ProblemLog problems;
 
@@ -57,7 +59,8 @@ final class PoolAgent {
     this.tracks = new TrackFiles(host);
     this.loader = new PoolLoader(host, tracks, offered(root).resolve(PoolConfig.KEY));
     this.arp = new ArpCheck(arp, host.time());
-    this.filter = new PortFilter(host);
+    this.filters = Stream.of(Family.values()).map(family -> new PortFilter(host, family)).toList();
+    this.strays = new Strays(host);
     this.keepalived = new PoolKeepalived(host);
     this.problems = new ProblemLog(host::log);
     this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.released());
@@ -92,6 +95,7 @@ final class PoolAgent {
     sources.accept(links);
     keepalived.next(!duties.isEmpty(), !held.isEmpty());
 
+    strays.remove(held, duties, links);
     arp.collect();
     boolean ipvs = ipvsInterface.exists();
     List<Standing> standings = duties.stream().map(duty -> standing(duty, links, ipvs)).toList();
@@ -140,8 +144,8 @@ final class PoolAgent {
         open.put(address, standing.duty().use().map(Use::ports).orElse(List.of()));
       }
     }
-    filter.ensure(open);
-    wanted.removeIf(address -> !filter.covers(address));
+    filters.forEach(filter -> filter.ensure(open));
+    wanted.removeIf(address -> filters.stream().noneMatch(filter -> filter.covers(address)));
     tracks.releaseOnly(wanted);
   }
 
@@ -160,7 +164,10 @@ final class PoolAgent {
 
   private String problem() {
     String problem =
-        Stream.of(loader.problem(), keepalived.problem(), filter.problem(), arp.problem())
+        Stream.concat(
+                Stream.of(loader.problem(), keepalived.problem(), arp.problem()),
+                filters.stream().map(PortFilter::problem))
+            .distinct()
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
     problems.report(problem);
@@ -176,7 +183,7 @@ final class PoolAgent {
       return false;
     }
     tracks.releaseOnly(Set.of());
-    filter.ensure(Map.of());
+    filters.forEach(filter -> filter.ensure(Map.of()));
     return true;
   }
 }

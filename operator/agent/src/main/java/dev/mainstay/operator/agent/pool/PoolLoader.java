@@ -5,7 +5,6 @@ import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.PoolConfigWriter;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
 import java.io.IOException;
@@ -71,7 +70,7 @@ final class PoolLoader {
     triedAt = now;
     try {
       PoolConfig config = PoolConfig.read(text);
-      requireServable(config);
+      requireOwnSlot(config);
       activate(config);
       save(text);
       duties = Duty.of(config, host.name(), duties, now);
@@ -82,13 +81,9 @@ final class PoolLoader {
     }
   }
 
-  /** {@link ArpCheck} and {@link FilterTable} are the parts that know only IPv4. */
-  private void requireServable(PoolConfig config) {
+  private void requireOwnSlot(PoolConfig config) {
     if (!config.slot().equals(host.slot())) {
       throw new IllegalArgumentException("it is for another slot, so delete this pod");
-    }
-    if (config.instances().stream().anyMatch(one -> one.address().family() != Family.IPV4)) {
-      throw new IllegalArgumentException("this agent serves only IPv4");
     }
   }
 

@@ -3,7 +3,6 @@ package dev.mainstay.operator.agent.pool;
 import dev.mainstay.operator.agent.kernel.LinuxArp;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.LocalNode;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.pages.PageServer;
@@ -73,7 +72,7 @@ public final class PoolProcess {
     var connections = new ConnectionPool(() -> clock.millis() * 1_000_000);
     proxy =
         new ProxyWatch(
-            IpAddress.parse(env.getOrDefault("HOST_IP", "")).orElse(Node.LOOPBACK),
+            IpAddress.parseAll(List.of(env.getOrDefault("HOST_IPS", "").split(",", -1))),
             (server, path) -> connections.answer(server, path, "", PROXY_PATIENCE),
             clock);
     sources = new SourceWatch(host, this::wakeIfChanged);

@@ -2,11 +2,13 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.ServicePort;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the {@link FilterTable} in the kernel. */
+/** Keeps the {@link FilterTable} of one family in the kernel. */
 final class PortFilter {
   private static final int CHECK_MILLIS = 1900;
 
@@ -17,9 +19,9 @@ final class PortFilter {
   private long checked = -CHECK_MILLIS;
   private String problem = "";
 
-  PortFilter(PoolHost host) {
+  PortFilter(PoolHost host, Family family) {
     this.host = host;
-    this.table = new FilterTable(host.slot());
+    this.table = new FilterTable(host.slot(), family);
   }
 
   boolean covers(IpAddress address) {
@@ -31,8 +33,13 @@ final class PortFilter {
     return problem;
   }
 
-  /** {@code open}: the addresses to protect, each with the ports that may answer. */
-  void ensure(Map<IpAddress, List<ServicePort>> open) {
+  /**
+   * {@code all}: the addresses to protect, each with the ports that may answer. Those of the other
+   * family are ignored.
+   */
+  void ensure(Map<IpAddress, List<ServicePort>> all) {
+    Map<IpAddress, List<ServicePort>> open = new HashMap<>(all);
+    open.keySet().removeIf(address -> address.family() != table.family());
     long now = host.time().millis();
     if (!open.equals(tried)) {
       write(open);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.Time;
+import dev.mainstay.operator.agent.pool.Fitness.Port;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetSocketAddress;
@@ -21,23 +22,26 @@ final class ProxyWatch {
     Optional<Answer> ask(InetSocketAddress server, String path);
   }
 
-  private final IpAddress hostIp;
+  private final List<IpAddress> hostIps;
   private final Client client;
   private final Time time;
-  private final Map<Integer, Fitness.Result> results = new ConcurrentHashMap<>();
+  private final Map<Port, Fitness.Result> results = new ConcurrentHashMap<>();
 
   /** By port, since when it is asked. */
-  private volatile Map<Integer, Long> ports = Map.of();
+  private volatile Map<Port, Long> ports = Map.of();
 
-  /** {@code hostIp}: in its mode nftables, kube-proxy opens a Service's port only there. */
-  ProxyWatch(IpAddress hostIp, Client client, Time time) {
-    this.hostIp = hostIp;
+  /**
+   * {@code hostIps}: in its mode nftables, kube-proxy opens a Service's port only on those of the
+   * Service's families.
+   */
+  ProxyWatch(List<IpAddress> hostIps, Client client, Time time) {
+    this.hostIps = hostIps;
     this.client = client;
     this.time = time;
   }
 
   void watch(List<Duty> duties) {
-    Map<Integer, Long> wanted = new HashMap<>();
+    Map<Port, Long> wanted = new HashMap<>();
     for (Duty duty : duties) {
       if (duty.isOffered()) {
         Fitness.ports(duty.use().orElseThrow())
@@ -47,7 +51,7 @@ final class ProxyWatch {
     ports = wanted;
   }
 
-  Map<Integer, Fitness.Result> results() {
+  Map<Port, Fitness.Result> results() {
     return results;
   }
 
@@ -61,10 +65,10 @@ final class ProxyWatch {
 
   /** Asks all ports, or only the new ones. Returns whether a result has changed. */
   boolean ask(boolean all) {
-    Map<Integer, Long> asked = ports;
+    Map<Port, Long> asked = ports;
     results.keySet().retainAll(asked.keySet());
     boolean changed = false;
-    for (Map.Entry<Integer, Long> port : asked.entrySet()) {
+    for (Map.Entry<Port, Long> port : asked.entrySet()) {
       Optional<Boolean> good =
           all || isNew(port.getValue()) ? isGood(port.getKey()) : Optional.empty();
       if (good.isPresent()) {
@@ -75,12 +79,22 @@ final class ProxyWatch {
     return changed;
   }
 
-  private Optional<Boolean> isGood(int port) {
-    if (port == Fitness.PROXY_PORT) {
-      // No answer is a good one, because the cluster may have no kube-proxy.
-      Optional<Answer> answer = client.ask(Node.LOOPBACK.socket(port), "/livez");
-      return Optional.of(answer.isEmpty() || answer.get().status() != 503);
+  private Optional<Boolean> isGood(Port port) {
+    if (port.number() == Fitness.PROXY_PORT) {
+      // No answer is a good one, because the cluster may have no kube-proxy. Its socket on [::]
+      // takes IPv4 too.
+      Optional<Answer> answer = client.ask(Node.LOOPBACK.socket(port.number()), "/livez");
+      return answer.map(a -> Fitness.isHealthy(port.family(), a)).or(() -> Optional.of(true));
     }
-    return client.ask(hostIp.socket(port), "/healthz").map(Answer::body).flatMap(Fitness::hasPods);
+    // In its other modes, kube-proxy listens on all addresses.
+    IpAddress host =
+        hostIps.stream()
+            .filter(ip -> ip.family() == port.family())
+            .findFirst()
+            .orElse(Node.LOOPBACK);
+    return client
+        .ask(host.socket(port.number()), "/healthz")
+        .map(Answer::body)
+        .flatMap(Fitness::hasPods);
   }
 }

@@ -48,8 +48,10 @@ public final class FakeNode implements Node, Time {
   /** What {@code nft -f} has loaded, in order. */
   public final List<String> loaded = new ArrayList<>();
 
-  /** Number of rules in each table of nftables. */
+  /** Number of rules in each table of nftables but those in {@link #rulesByTable}. */
   public int rules;
+
+  public final Map<String, Integer> rulesByTable = new HashMap<>();
 
   /** Hardware address of each interface; null for none. */
   public String mac;
@@ -151,7 +153,7 @@ public final class FakeNode implements Node, Time {
 
   @Override
   public int nftRules(String table) {
-    return rules;
+    return rulesByTable.getOrDefault(table, rules);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.mainstay.operator.agent.pool.PoolNode.config;
 import static dev.mainstay.operator.agent.pool.PoolNode.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import java.util.HashMap;
 import java.util.List;
@@ -28,9 +29,10 @@ class FitnessTest {
       Boolean pods, int age, boolean released, long now, State state) {
     // Given
     Duty duty = Duty.of(config(List.of(INSTANCE), use(1, 2)), "a", List.of(), 0).getFirst();
-    var results = new HashMap<>(Map.of(1, new Fitness.Result(true, now)));
+    var results =
+        new HashMap<>(Map.of(new Fitness.Port(Family.IPV4, 1), new Fitness.Result(true, now)));
     if (pods != null) {
-      results.put(2, new Fitness.Result(pods, now - age));
+      results.put(new Fitness.Port(Family.IPV4, 2), new Fitness.Result(pods, now - age));
     }
 
     // Then

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
@@ -34,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PoolAgentTest {
   private static final PoolConfig USED = config(List.of(INSTANCE), use());
   private static final String HELD = ADDRESS + "/32";
-  private static final String NO_TABLE = new FilterTable(new PoolSlot(0)).replace(Map.of());
+  private static final String NO_TABLE =
+      new FilterTable(new PoolSlot(0), Family.IPV4).replace(Map.of());
 
   @TempDir private Path root;
   private PoolNode pool;
@@ -55,7 +57,7 @@ class PoolAgentTest {
     PoolReport report = pool.run(5000);
 
     // Then
-    List<Nic> own = List.of(new Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24"))));
+    List<Nic> own = List.of(new Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24")), List.of()));
     assertThat(report)
         .isEqualTo(new PoolReport("a", ConfigHash.of(text), "", false, own, List.of()));
     assertThat(pool.node.loaded).isEmpty();
@@ -98,7 +100,7 @@ class PoolAgentTest {
     "end, '', it does not begin",
     "slot=0, slot=1, another slot",
     "id=60, id=0, router id 0",
-    "192.0.2.200, 2001:db8::1, only IPv4",
+    "192.0.2.200, 2001:db8::1, another address family",
     "id=60, id=61, no such interface"
   })
   void refusedTextKeepsLastGoodOne(String good, String bad, String problem) throws IOException {
@@ -230,11 +232,20 @@ class PoolAgentTest {
 
     // When
     String table =
-        new FilterTable(new PoolSlot(1))
+        new FilterTable(new PoolSlot(1), Family.IPV4)
             .replace(Map.of(ADDRESS, ports, IpAddress.of("192.0.2.201"), List.of()));
+    String ipv6 =
+        new FilterTable(new PoolSlot(1), Family.IPV6)
+            .replace(
+                Map.of(
+                    IpAddress.of("2001:db8::200"),
+                    ports,
+                    IpAddress.of("2001:db8::201"),
+                    List.of()));
 
     // Then
     golden.expect("filter.nft", table);
+    golden.expect("filter-ipv6.nft", ipv6);
     golden.expectNoOtherFiles();
     assertThat(table.lines().filter(line -> line.matches(".* (accept|drop)")))
         .hasSize(FilterTable.RULES);

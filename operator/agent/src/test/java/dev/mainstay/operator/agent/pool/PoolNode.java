@@ -2,10 +2,10 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
@@ -39,6 +39,9 @@ final class PoolNode implements Arp {
   /** kube-proxy's answers by port. */
   final Map<Integer, Answer> proxyAnswers = new HashMap<>();
 
+  /** Whether the socket for neighbour discovery fails. */
+  boolean ipv6Fails;
+
   private final List<Reply> replies = new ArrayList<>();
   private final Path root;
   private final Path run;
@@ -50,6 +53,7 @@ final class PoolNode implements Arp {
     this.run = root.resolve("run/mainstay");
     node.mac = OWN_MAC;
     node.rules = FilterTable.RULES;
+    node.rulesByTable.put("mainstay_pool_0_ipv6", 0);
     Files.createDirectories(PoolAgent.offered(root));
     startAgent();
   }
@@ -66,7 +70,7 @@ final class PoolNode implements Arp {
     var host = new PoolHost("a", new PoolSlot(0), node, new RunFolder(run), node, node.log::add);
     proxy =
         new ProxyWatch(
-            Node.LOOPBACK, (to, _) -> Optional.ofNullable(proxyAnswers.get(to.getPort())), node);
+            List.of(), (to, _) -> Optional.ofNullable(proxyAnswers.get(to.getPort())), node);
     agent = new PoolAgent(host, root, this, proxy, _ -> {});
   }
 
@@ -103,11 +107,18 @@ final class PoolNode implements Arp {
   }
 
   boolean isReleased() throws IOException {
-    return Integer.parseInt(Files.readString(run.resolve("passive-" + ADDRESS)).strip()) == 0;
+    return isReleased(ADDRESS);
+  }
+
+  boolean isReleased(IpAddress address) throws IOException {
+    return Integer.parseInt(Files.readString(run.resolve("passive-" + address)).strip()) == 0;
   }
 
   @Override
-  public void probe(String nic, String mac, IpAddress address) {
+  public void probe(String nic, String mac, IpAddress address) throws IOException {
+    if (ipv6Fails && address.family() == Family.IPV6) {
+      throw new IOException("no IPv6");
+    }
     node.neighbours
         .getOrDefault(address, List.of())
         .forEach(from -> replies.add(new Reply(address, from, mac)));

@@ -117,13 +117,15 @@ final class AddressSearch {
       Wish wish = service.wish();
       boolean asked =
           wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
-      // A pool whose addresses cannot be read may be the one that is meant. Ranges are IPv4.
+      // A pool whose addresses cannot be read may be the one that is meant. But it is no reason to
+      // complain of a second family that is only preferred.
       boolean fits =
           offer.listed().isEmpty()
-              ? family == Family.IPV4
+              ? service.needsAll() || family == service.families().getFirst()
               : offer.listed().stream().anyMatch(a -> a.family() == family);
       if (asked && fits) {
-        Optional<Problem> problem = closed(service, offer).or(() -> from(service, offer, family));
+        Optional<Problem> problem =
+            closed(service, offer, family).or(() -> from(service, offer, family));
         if (problem.isEmpty()) {
           return problem;
         }
@@ -137,11 +139,11 @@ final class AddressSearch {
   }
 
   private static Optional<Problem> noPool(Request service, Family family) {
-    String addresses = family == Family.IPV4 ? "IPv4 addresses" : "IPv6 addresses";
+    String addresses = Problem.named(family) + " addresses";
     return problem(
         PoolReason.NO_POOL,
         service.wish().pool().given()
-            ? "%s names a pool without %s. Name another one."
+            ? "%s names a pool without %s. Add some to it, or name another one."
                 .formatted(service.wish().pool(), addresses)
             : "no AddressPool with autoAssign has %s. Create one (docs/services.md), or name a pool"
                     .formatted(addresses)
@@ -173,8 +175,8 @@ final class AddressSearch {
             () ->
                 problem(
                     PoolReason.POOL_FULL,
-                    "%s has no free address. Add some to its spec.addresses, delete a Service, or share"
-                            .formatted(offer.pool().subject())
+                    "%s has no free %s address. Add some to its spec.addresses, delete a Service, or share"
+                            .formatted(offer.pool().subject(), Problem.named(family))
                         + " an address by the annotation "
                         + Wish.SHARING_KEY
                         + "."));
@@ -183,7 +185,7 @@ final class AddressSearch {
   private Optional<Problem> take(Grant wanted) {
     Offer offer = wanted.offer();
     Optional<Problem> problem =
-        closed(wanted.service(), offer)
+        closed(wanted.service(), offer, wanted.address().family())
             .or(
                 () ->
                     offer.usable().contains(wanted.address()) ? Optional.empty() : notReady(offer))
@@ -196,14 +198,16 @@ final class AddressSearch {
     return problem;
   }
 
-  private static Optional<Problem> closed(Request service, Offer offer) {
+  private static Optional<Problem> closed(Request service, Offer offer, Family family) {
     if (!offer.pool().spec().admits(service.namespace())) {
       return problem(
           PoolReason.NAMESPACE_NOT_ALLOWED,
           "%s does not serve the namespace %s. Add it to spec.namespaces there, or use another pool."
               .formatted(offer.pool().subject(), service.namespace()));
     }
-    return offer.usable().isEmpty() ? notReady(offer) : Optional.empty();
+    return offer.usable().stream().anyMatch(a -> a.family() == family)
+        ? Optional.empty()
+        : notReady(offer);
   }
 
   private static Optional<Problem> notReady(Offer offer) {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.pool.assign;
 
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.pool.plan.AddressMistakes;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -62,12 +64,26 @@ public record Wish(
   private static Optional<String> mistake(
       List<String> texts, List<IpAddress> addresses, List<Family> families) {
     if (addresses.size() < texts.size()) {
-      return Optional.of(
-          "is no address. Write one like 192.0.2.200, without a prefix length or a port.");
+      String text = String.join(",", texts);
+      String example = text.split(":", -1).length > 2 ? "2001:db8::200" : "192.0.2.200";
+      return AddressMistakes.ofSpelling(text)
+          .or(
+              () ->
+                  Optional.of(
+                      "is no address. Write one like %s, without a prefix length or a port."
+                          .formatted(example)));
     }
     if (addresses.stream().anyMatch(address -> address.inet().isAnyLocalAddress())) {
       return Optional.of(
           "asks for DHCP, which is not supported. Remove it, and a pool gives the address.");
+    }
+    Optional<String> unreachable =
+        addresses.stream().flatMap(address -> AddressMistakes.ofKind(address).stream()).findFirst();
+    if (unreachable.isPresent()) {
+      return unreachable;
+    }
+    if (Set.copyOf(addresses).size() < addresses.size()) {
+      return Optional.of("has the same address twice. Keep one.");
     }
     List<Family> asked = addresses.stream().map(IpAddress::family).distinct().toList();
     if (asked.size() < addresses.size()) {
@@ -77,7 +93,7 @@ public record Wish(
     return families.containsAll(asked)
         ? Optional.empty()
         : Optional.of(
-            "has an address of a family that spec.ipFamilies lacks. Take it out, or add the family.");
+            "has an address of a family that spec.ipFamilies lacks. Take it out, or, in a dual-stack cluster, set spec.ipFamilyPolicy to RequireDualStack.");
   }
 
   private static Optional<Field> annotation(Service service, String own, String ofMetalLb) {

@@ -88,7 +88,7 @@ public final class PoolDaemonSet {
     return Operand.container(name, settings.image())
         .withEnv(
             Operand.field("NODE_NAME", "spec.nodeName"),
-            Operand.field("HOST_IP", "status.hostIP"),
+            Operand.field("HOST_IPS", "status.hostIPs"),
             Operand.env("MAINSTAY_POOL_SLOT", Integer.toString(slot.number())));
   }
 

@@ -49,11 +49,13 @@ public record Cluster(
   /** Those of the spec, and those that are still served while an edit is held back. */
   static List<IpAddress> addresses(ControlPlaneEndpoint endpoint) {
     return IpAddress.parseAll(
-        Stream.concat(
-                endpoint.getSpec().addresses().stream(),
-                served(endpoint).stream().map(VirtualIPStatus::address))
-            .filter(Objects::nonNull)
-            .distinct()
-            .toList());
+            Stream.concat(
+                    endpoint.getSpec().addresses().stream(),
+                    served(endpoint).stream().map(VirtualIPStatus::address))
+                .filter(Objects::nonNull)
+                .toList())
+        .stream()
+        .distinct()
+        .toList();
   }
 }

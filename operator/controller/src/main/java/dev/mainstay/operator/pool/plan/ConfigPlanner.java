@@ -46,6 +46,13 @@ public final class ConfigPlanner {
       List<Seat> seats =
           membership.members().stream()
               .flatMap(node -> seat(nodes, node, address, old).stream())
+              .map(
+                  seat ->
+                      new Seat(
+                          seat.node(),
+                          seat.nic(),
+                          seat.source(),
+                          joins(seat.node(), old, offer.pool(), membership)))
               .toList();
       routerId(old).ifPresent(id -> instances.add(new Instance(address, id, seats)));
     }
@@ -58,16 +65,39 @@ public final class ConfigPlanner {
     return new PoolConfig(slot, interval, speakers, instances, uses);
   }
 
-  /** A node that is down, or whose link is, keeps its seat: the others need not reload for that. */
+  /**
+   * A speaker that gets a seat in a running instance, for example with its first IPv6 address,
+   * joins that instance in two steps too.
+   */
+  private static boolean joins(
+      String node, Optional<Instance> old, Pool pool, Membership membership) {
+    return old.isPresent()
+        && pool.speakers().contains(node)
+        && old.get()
+            .seat(node)
+            .map(seat -> seat.joining() && !membership.introduced())
+            .orElse(true);
+  }
+
+  /**
+   * A node that is down, or whose link is, keeps its seat: the others need not reload for that. One
+   * that has lost IPv6 does not, because its kernel may be unable to run such an instance.
+   */
   private static Optional<Seat> seat(
       PoolNodes nodes, Node node, IpAddress address, Optional<Instance> old) {
     return nodes
         .placement(node, address)
         .map(place -> new Seat(node.name(), place.iface(), place.source()))
-        .or(() -> old.flatMap(instance -> instance.seat(node.name())));
+        .or(
+            () ->
+                old.flatMap(instance -> instance.seat(node.name()))
+                    .filter(seat -> !nodes.hasLostIpv6(node, seat)));
   }
 
-  /** New ids count down, because those of the endpoints count up. */
+  /**
+   * New ids count down, because those of the endpoints count up. Both families share them, so an id
+   * names one instance in the cluster.
+   */
   private Optional<Integer> routerId(Optional<Instance> old) {
     Optional<Integer> id =
         old.map(Instance::routerId)

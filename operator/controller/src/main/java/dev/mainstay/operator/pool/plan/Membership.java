@@ -13,8 +13,9 @@ import java.util.Set;
  *
  * @param members nodes that get a seat where they have a place, by name
  * @param speakers those that may hold addresses
+ * @param introduced whether all members that have a seat run the stored configuration
  */
-record Membership(List<Node> members, List<String> speakers) {
+record Membership(List<Node> members, List<String> speakers, boolean introduced) {
   static Membership next(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Set<String> current = nodes.current();
@@ -50,6 +51,6 @@ record Membership(List<Node> members, List<String> speakers) {
       }
     }
     members.sort(Comparator.comparing(Node::name));
-    return new Membership(members, speakers.stream().sorted().toList());
+    return new Membership(members, speakers.stream().sorted().toList(), introduced);
   }
 }

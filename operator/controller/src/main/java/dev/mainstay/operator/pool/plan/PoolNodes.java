@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolReport;
@@ -132,13 +133,52 @@ public record PoolNodes(
             .map(
                 report ->
                     report.interfaces().stream()
-                        .map(n -> new NodeFacts.Nic(n.name(), n.addresses()))
+                        .map(n -> new NodeFacts.Nic(n.name(), n.addresses(), n.unstable()))
                         .toList())
             .map(nics -> new NodeFacts.AgentFacts(nics, List.of()));
     return Placement.of(
-        new NodeFacts(node.name(), node.internalIp().orElse(null), node.cordoned(), agent),
+        new NodeFacts(node.name(), node.internalIps(), node.cordoned(), agent),
         new VirtualAddress(0, address, pool.spec().iface(), null),
         List.of(address));
+  }
+
+  /** The reported interfaces of a node on which the pool may put addresses. */
+  private Stream<PoolReport.Nic> nics(Node node) {
+    String iface = pool.spec().iface();
+    return report(node).stream()
+        .flatMap(report -> report.interfaces().stream())
+        .filter(nic -> iface == null || iface.equals(nic.name()));
+  }
+
+  /**
+   * Why the node cannot send VRRP for an IPv6 address, if the cause lies in its own IPv6 addresses.
+   */
+  public Optional<String> ipv6Lack(Node node, IpAddress address) {
+    if (address.family() != Family.IPV6
+        || nics(node).findAny().isEmpty()
+        || placement(node, address).isPresent()) {
+      return Optional.empty();
+    }
+    List<IpPrefix> own = nics(node).flatMap(PoolNodes::ipv6).toList();
+    if (own.isEmpty()) {
+      return Optional.of("has no IPv6 address, or only link-local ones");
+    }
+    return pool.spec().iface() != null || own.stream().anyMatch(prefix -> prefix.contains(address))
+        ? Optional.of("has only temporary, tentative or deprecated IPv6 addresses in that network")
+        : Optional.empty();
+  }
+
+  /**
+   * Whether the node reports that the interface of an IPv6 seat is up, and has no IPv6 any more.
+   */
+  boolean hasLostIpv6(Node node, PoolConfig.Seat seat) {
+    return seat.source().family() == Family.IPV6
+        && nics(node)
+            .anyMatch(nic -> nic.name().equals(seat.nic()) && ipv6(nic).findAny().isEmpty());
+  }
+
+  private static Stream<IpPrefix> ipv6(PoolReport.Nic nic) {
+    return nic.addresses().stream().filter(prefix -> prefix.address().family() == Family.IPV6);
   }
 
   /** The nodes' own addresses with the lengths of their subnets. */

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Checks each pool, and says what it offers. A stalled pool keeps what it has and gives nothing.
+ * Checks each pool, and says what it offers. A stalled pool keeps what it has and gives nothing,
+ * unless the nodes only lack one of its two families.
  */
 public final class PoolPolicy {
   /** Name of the chart's ValidatingAdmissionPolicy, and of its binding. */
@@ -48,13 +50,14 @@ public final class PoolPolicy {
   private Offer ranges(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Ranges ranges = Ranges.of(pool.spec().addresses());
-    // A prefix may end with the broadcast address of the nodes' subnet.
+    // A prefix may end with the broadcast address of the nodes' subnet, or begin with that of its
+    // routers.
     List<IpAddress> listed =
         ranges.addresses().stream()
             .filter(address -> nodes.subnets().noneMatch(subnet -> subnet.reserves(address)))
             .toList();
     Map<IpAddress, String> overlaps = Overlaps.of(nodes, listed, offers, pools, cluster);
-    Optional<Problem> problem =
+    Optional<Problem> fault =
         ranges
             .mistake()
             .map(mistake -> problem(pool, PoolReason.INVALID_RANGE, mistake))
@@ -62,21 +65,34 @@ public final class PoolPolicy {
             .or(() -> noSlot(nodes))
             .or(() -> noRouterIds(pool, listed))
             .or(() -> noNodes(nodes))
-            .or(() -> ipvs(nodes))
-            .or(() -> outsideSubnets(nodes, listed));
+            .or(() -> ipvs(nodes));
+    List<IpAddress> outside = Subnets.outside(nodes, listed);
+    Optional<Problem> problem =
+        fault.or(
+            () ->
+                outside.stream()
+                    .findAny()
+                    .map(
+                        _ ->
+                            problem(
+                                pool,
+                                PoolReason.ADDRESS_OUTSIDE_SUBNET,
+                                Subnets.explain(nodes, outside))));
+    List<IpAddress> working =
+        listed.stream()
+            .filter(_ -> fault.isEmpty() && !pool.deleted())
+            .filter(address -> outside.stream().noneMatch(o -> o.family() == address.family()))
+            .toList();
     Predicate<IpAddress> keeps = address -> !cluster.virtualIps().containsKey(address);
-    List<IpAddress> prepared =
-        problem.isEmpty() && !pool.deleted()
-            ? listed
-            : pool.instances().stream()
-                .map(PoolConfig.Instance::address)
-                .filter(address -> ranges.mistake().isPresent() || listed.contains(address))
-                .filter(address -> !overlaps.containsKey(address) && keeps.test(address))
-                .toList();
+    Stream<IpAddress> kept =
+        pool.instances().stream()
+            .map(PoolConfig.Instance::address)
+            .filter(address -> ranges.mistake().isPresent() || listed.contains(address))
+            .filter(address -> !overlaps.containsKey(address) && keeps.test(address));
+    List<IpAddress> prepared = Stream.concat(working.stream(), kept).distinct().toList();
     // The nodes look for foreign owners while they join.
-    boolean open = problem.isEmpty() && !pool.deleted() && !pool.speakers().isEmpty();
-    return new Offer(
-        nodes, listed, prepared, open ? listed : List.of(), problem, Optional.empty(), keeps);
+    List<IpAddress> usable = pool.speakers().isEmpty() ? List.of() : working;
+    return new Offer(nodes, listed, prepared, usable, problem, Optional.empty(), keeps);
   }
 
   private Offer borrowed(PoolNodes nodes) {
@@ -202,30 +218,6 @@ public final class PoolPolicy {
         PoolReason.NO_NODES,
         "spec.nodeSelector %s matches no node. Correct it, or label the nodes."
             .formatted(new TreeMap<>(nodes.pool().spec().nodeLabels())));
-  }
-
-  private static Optional<Problem> outsideSubnets(PoolNodes nodes, List<IpAddress> listed) {
-    Pool pool = nodes.pool();
-    List<Node> up = nodes.selected().stream().filter(Node::ready).toList();
-    if (up.isEmpty() || !up.stream().allMatch(node -> nodes.report(node).isPresent())) {
-      return Optional.empty();
-    }
-    List<IpAddress> outside =
-        listed.stream()
-            .filter(address -> up.stream().allMatch(n -> nodes.placement(n, address).isEmpty()))
-            .toList();
-    String iface = pool.spec().iface();
-    return when(
-        !outside.isEmpty(),
-        pool,
-        PoolReason.ADDRESS_OUTSIDE_SUBNET,
-        iface == null
-            ? "spec.addresses has %s, and no node has an interface in that subnet. Choose addresses"
-                    .formatted(Problem.some(outside))
-                + " of the nodes' subnet, or name the interface in spec.interface."
-            : "spec.interface is %s, and no node has such an interface with an address. Correct it,"
-                    .formatted(iface)
-                + " or leave it out.");
   }
 
   private static Optional<Problem> when(boolean wrong, Pool pool, PoolReason reason, String text) {

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.pool.plan;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.math.BigInteger;
-import java.net.InetAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +44,13 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
     List<String> ends = List.of(text.split("\\s*\\p{Pd}\\s*", -1));
     List<IpAddress> parsed = IpAddress.parseAll(ends);
     if (ends.size() > 2 || parsed.size() < ends.size() || padded) {
+      String examples =
+          text.split(":", -1).length > 2
+              ? "like 2001:db8::200, 2001:db8::200-2001:db8::21f or 2001:db8::200/123."
+              : "without leading zeros, like 192.0.2.200, 192.0.2.200-192.0.2.231 or 192.0.2.224/28.";
       return wrong(
-          "is no address, range or prefix. Write one in each entry, without leading zeros, like"
-              + " 192.0.2.200, 192.0.2.200-192.0.2.231 or 192.0.2.224/28.");
+          AddressMistakes.ofSpelling(text)
+              .orElse("is no address, range or prefix. Write one in each entry, " + examples));
     }
     IpAddress first = parsed.getFirst();
     IpAddress last = parsed.getLast();
@@ -63,6 +67,9 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
     IpAddress first = prefix.address();
     BigInteger count = BigInteger.TWO.pow(first.family().bits() - prefix.length());
     BigInteger offset = number(first).mod(count);
+    if (isSubnet(first, count)) {
+      return span(plus(first, offset.negate()), count);
+    }
     return offset.signum() == 0
         ? span(first, count)
         : wrong(
@@ -72,8 +79,14 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
   }
 
   private static Ranges span(IpAddress first, BigInteger count) {
-    if (first.family() != IpAddress.Family.IPV4) {
-      return wrong("is IPv6, and only IPv4 is served. Take it out.");
+    if (isSubnet(first, count)) {
+      // The first addresses of a subnet are usually those of routers and servers.
+      IpAddress part = plus(first, count.shiftRight(1).min(BigInteger.valueOf(0x10000)));
+      return wrong(
+          AddressMistakes.ofKind(first)
+              .orElse(
+                  "has more than the %d addresses that a pool may have, because each has a VRRP instance. Name a free part of it, like %s-%s."
+                      .formatted(MOST, part, plus(part, BigInteger.valueOf(MOST / 2 - 1)))));
     }
     if (count.compareTo(BigInteger.valueOf(MOST)) > 0) {
       return wrong(tooMany(count));
@@ -82,18 +95,16 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
         IntStream.range(0, count.intValue())
             .mapToObj(i -> plus(first, BigInteger.valueOf(i)))
             .toList();
-    return all.stream().map(IpAddress::inet).allMatch(Ranges::usable)
-        ? new Ranges(all, Optional.empty())
-        : wrong(
-            "has loopback, link-local, multicast or unspecified addresses. Choose free addresses of"
-                + " the nodes' subnet.");
+    return all.stream()
+        .flatMap(address -> AddressMistakes.ofKind(address).stream())
+        .findFirst()
+        .map(Ranges::wrong)
+        .orElse(new Ranges(all, Optional.empty()));
   }
 
-  private static boolean usable(InetAddress address) {
-    return !(address.isLoopbackAddress()
-        || address.isLinkLocalAddress()
-        || address.isMulticastAddress()
-        || address.isAnyLocalAddress());
+  /** Other load balancers take a whole /64, and its number of addresses would help nobody. */
+  private static boolean isSubnet(IpAddress first, BigInteger count) {
+    return first.family() == Family.IPV6 && count.compareTo(BigInteger.valueOf(MOST)) > 0;
   }
 
   private static String tooMany(BigInteger count) {

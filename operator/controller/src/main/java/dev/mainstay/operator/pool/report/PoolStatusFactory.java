@@ -117,7 +117,10 @@ public final class PoolStatusFactory {
         node.name(),
         node.internalIp().map(IpAddress::toString).orElse(null),
         problem.isEmpty(),
-        problem.map(text -> Excerpt.cut(text, LONGEST_PROBLEM, "...")).orElse(null));
+        problem
+            .or(() -> ipv6Lack(state, node))
+            .map(text -> Excerpt.cut(text, LONGEST_PROBLEM, "..."))
+            .orElse(null));
   }
 
   private static Optional<String> problem(PoolState state, Node node, String namespace) {
@@ -148,8 +151,21 @@ public final class PoolStatusFactory {
                 .filter(config -> !config.instances().isEmpty())
                 .filter(config -> !hasSeat(config, node))
                 .isPresent()
-            ? "it has no interface for the pool's addresses. Connect it, or leave it out of spec.nodeSelector."
+            ? ipv6Lack(state, node)
+                .orElse(
+                    "it has no interface for the pool's addresses. Connect it, or leave it out of spec.nodeSelector.")
             : "it joins when all other nodes know it.");
+  }
+
+  /** Such a node is still ready if it can hold the pool's IPv4 addresses. */
+  private static Optional<String> ipv6Lack(PoolState state, Node node) {
+    return state.offer().prepared().stream()
+        .flatMap(address -> state.offer().nodes().ipv6Lack(node, address).stream())
+        .findFirst()
+        .map(
+            lack ->
+                "it cannot hold the pool's IPv6 addresses, because it %s. Give it a permanent one in their subnet."
+                    .formatted(lack));
   }
 
   private static boolean hasSeat(PoolConfig config, Node node) {

@@ -78,6 +78,13 @@ class RequestTest {
           192.0.2.1:80        | is no address
           192.0.2.1,          | is no address
           0.0.0.0             | asks for DHCP
+          [2001:db8::1]       | has brackets
+          2001:db8::1%eth0    | has a zone
+          2001:db8::1/64      | is no address. Write one like 2001:db8::200, without a prefix length
+          ::ffff:192.0.2.1    | has an IPv4-mapped address
+          fe80::1             | has the link-local address
+          ff02::1             | has the multicast address
+          fd00::a,FD00:0::A   | has the same address twice
           192.0.2.1,192.0.2.2 | has several addresses of one family
           2001:db8::1         | has an address of a family that spec.ipFamilies lacks
           """)

@@ -47,8 +47,17 @@ public record PoolConfig(
     }
   }
 
-  /** {@code source}: the node's own address on that interface, from which it sends VRRP. */
-  public record Seat(String node, String nic, IpAddress source) {}
+  /**
+   * The place of a node in one instance.
+   *
+   * @param source the node's own address on that interface, from which it sends VRRP
+   * @param joining whether the node must not hold this address yet, although it is a speaker
+   */
+  public record Seat(String node, String nic, IpAddress source, boolean joining) {
+    public Seat(String node, String nic, IpAddress source) {
+      this(node, nic, source, false);
+    }
+  }
 
   /**
    * An address in use.
@@ -79,7 +88,12 @@ public record PoolConfig(
     for (Lines.Line line : Lines.of(lines, "seat").toList()) {
       seats
           .computeIfAbsent(line.address("address"), _ -> new ArrayList<>())
-          .add(new Seat(line.text("node"), line.text("interface"), line.address("source")));
+          .add(
+              new Seat(
+                  line.text("node"),
+                  line.text("interface"),
+                  line.address("source"),
+                  line.text("joining").equals("true")));
     }
     Lines.Line pool = Lines.only(lines, "pool");
     return new PoolConfig(
@@ -118,7 +132,7 @@ public record PoolConfig(
       for (Seat seat : instance.seats()) {
         text.append("seat").append(address).append(pair("node", seat.node()));
         text.append(pair("interface", seat.nic())).append(pair("source", seat.source()));
-        text.append('\n');
+        text.append(seat.joining() ? pair("joining", true) : "").append('\n');
       }
     }
     return Lines.text(FIRST_LINE, text);

@@ -34,10 +34,15 @@ public record PoolReport(
     addresses = List.copyOf(addresses);
   }
 
-  /** A network interface that is up. */
-  public record Nic(String name, List<IpPrefix> addresses) {
+  /**
+   * A network interface that is up.
+   *
+   * @param unstable those of its IPv6 addresses from which the node must not send VRRP
+   */
+  public record Nic(String name, List<IpPrefix> addresses, List<IpAddress> unstable) {
     public Nic {
       addresses = List.copyOf(addresses);
+      unstable = List.copyOf(unstable);
     }
   }
 
@@ -73,12 +78,17 @@ public record PoolReport(
         node.text("config"),
         node.text("problem"),
         node.text("ipvs").equals("true"),
-        Lines.of(lines, "interface")
-            .map(l -> new Nic(l.text("name"), IpPrefix.parseAll(l.list("addresses", a -> a))))
-            .toList(),
+        Lines.of(lines, "interface").map(PoolReport::nic).toList(),
         Lines.of(lines, "address")
             .map(l -> new Address(l.address("ip"), state(l.text("state")), l.text("detail")))
             .toList());
+  }
+
+  private static Nic nic(Lines.Line line) {
+    return new Nic(
+        line.text("name"),
+        IpPrefix.parseAll(line.list("addresses", a -> a)),
+        line.list("unstable", IpAddress::of));
   }
 
   private static State state(String name) {
@@ -94,7 +104,9 @@ public record PoolReport(
     text.append(pair("ipvs", ipvs)).append(pair("problem", problem)).append('\n');
     for (Nic nic : interfaces) {
       text.append("interface").append(pair("name", nic.name()));
-      text.append(pair("addresses", nic.addresses())).append('\n');
+      text.append(pair("addresses", nic.addresses()))
+          .append(pair("unstable", nic.unstable()))
+          .append('\n');
     }
     for (Address entry : addresses) {
       text.append("address").append(pair("ip", entry.address()));

@@ -31,7 +31,7 @@ class PoolTextsTest {
                   60,
                   List.of(
                       new Seat("a", "eth0", IpAddress.of("192.0.2.11")),
-                      new Seat("b", "bond0.7", IpAddress.of("192.0.2.12")))),
+                      new Seat("b", "bond0.7", IpAddress.of("192.0.2.12"), true))),
               new Instance(IpAddress.of("2001:db8::1"), 61, List.of())),
           List.of(
               new Use(
@@ -80,7 +80,11 @@ class PoolTextsTest {
             "0123456789",
             problem,
             true,
-            List.of(new Nic("eth0", List.of(IpPrefix.of("192.0.2.11/24")))),
+            List.of(
+                new Nic(
+                    "eth0",
+                    List.of(IpPrefix.of("192.0.2.11/24"), IpPrefix.of("2001:db8::11/64")),
+                    List.of(IpAddress.of("2001:db8::11")))),
             List.of(new Address(ADDRESS, State.FOREIGN, "02:00:00:00:00:99")));
 
     // Then
