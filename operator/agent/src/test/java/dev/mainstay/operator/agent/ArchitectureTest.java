@@ -31,7 +31,7 @@ class ArchitectureTest {
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
-          Ipv4Only Duty Fitness Ownership Standing FilterTable Interfaces\
+          Duty Fitness Ownership Standing FilterTable Interfaces\
           """
               .split("\\s"));
 

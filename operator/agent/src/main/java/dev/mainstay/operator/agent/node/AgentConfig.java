@@ -12,12 +12,10 @@ import java.util.List;
 /**
  * A node's configuration as the agent uses it.
  *
- * @param ipv4 the part for the work that is {@link Ipv4Only}
  * @param hash short hash of the text; empty text if there is no configuration
  */
-public record AgentConfig(NodeConfig all, NodeConfig ipv4, String hash) {
-  public static final AgentConfig NONE =
-      new AgentConfig(NodeConfig.read(""), NodeConfig.read(""), "");
+public record AgentConfig(NodeConfig all, String hash) {
+  public static final AgentConfig NONE = new AgentConfig(NodeConfig.read(""), "");
 
   /** Shorter times would not cover a keepalived that restarts. */
   private static final int LEAST_GRACE_MILLIS = 1000;
@@ -26,8 +24,7 @@ public record AgentConfig(NodeConfig all, NodeConfig ipv4, String hash) {
 
   /** Accepts every text. */
   public static AgentConfig parse(String text) {
-    NodeConfig all = NodeConfig.read(text);
-    return new AgentConfig(all, Ipv4Only.part(all), ConfigHash.of(text));
+    return new AgentConfig(NodeConfig.read(text), ConfigHash.of(text));
   }
 
   /** False if the text names no address of this node for the instance. */

@@ -5,14 +5,12 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
-import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Reject;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +132,7 @@ final class SpecPolicy {
     return seen.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .flatMap(nic -> nic.addresses().stream())
-        .filter(cidr -> cidr.reserves(vip.address()) || isRouters(cidr, vip.address()))
+        .filter(cidr -> cidr.reserves(vip.address()))
         .findFirst()
         .<Verdict>map(
             cidr ->
@@ -150,15 +148,6 @@ final class SpecPolicy {
                         + " nodes' subnet (a node has %s). Choose a free address inside of it."
                             .formatted(cidr)))
         .orElse(new Allow());
-  }
-
-  /** Whether this is the subnet-router anycast address (RFC 4291, section 2.6.1). */
-  private static boolean isRouters(IpPrefix subnet, IpAddress address) {
-    int hostBits = Family.IPV6.bits() - subnet.length();
-    return address.family() == Family.IPV6
-        && subnet.contains(address)
-        && hostBits > 1
-        && new BigInteger(1, address.bytes()).getLowestSetBit() >= hostBits;
   }
 
   /** Printable and short, because the text goes into conditions, Events and logs. */

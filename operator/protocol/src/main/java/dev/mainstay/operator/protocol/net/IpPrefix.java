@@ -45,14 +45,16 @@ public record IpPrefix(IpAddress address, int length) {
     return other.family() == address.family() && network(other).equals(network(address));
   }
 
-  /** Whether this is the network's or the broadcast address of an IPv4 subnet that has them. */
+  /**
+   * Whether no host of this subnet may have the address: the network's and the broadcast address of
+   * IPv4, and the first one of IPv6, on which routers answer (RFC 4291, section 2.6.1).
+   */
   public boolean reserves(IpAddress other) {
     int hostBits = address.family().bits() - length;
     int ones = new BigInteger(1, other.bytes()).mod(BigInteger.TWO.pow(hostBits)).bitCount();
-    return other.family() == Family.IPV4
-        && hostBits > 1
+    return hostBits > 1
         && contains(other)
-        && (ones == 0 || ones == hostBits);
+        && (ones == 0 || (other.family() == Family.IPV4 && ones == hostBits));
   }
 
   /** Whether the prefix has only one address. */
