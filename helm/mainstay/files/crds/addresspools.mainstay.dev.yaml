@@ -50,7 +50,7 @@ spec:
           spec:
             properties:
               addresses:
-                description: "Free addresses of a subnet of the nodes, at most 64 in all. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 192.0.2.224/28. An address that is taken out stays with its Service."
+                description: "Free IPv4 or IPv6 addresses of the nodes' subnets, at most 64 in all. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. An address that is taken out stays with its Service."
                 items:
                   maxLength: 253
                   minLength: 1
@@ -223,7 +223,7 @@ spec:
                       minLength: 1
                       type: string
                     problem:
-                      description: Why it cannot.
+                      description: "Why it cannot, or why it can hold only IPv4 addresses."
                       maxLength: 512
                       type: string
                     ready:

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.pool.assign;
 
+import dev.mainstay.operator.pool.plan.AddressMistakes;
 import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.Problem;
@@ -117,13 +118,7 @@ final class AddressSearch {
       Wish wish = service.wish();
       boolean asked =
           wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
-      // A pool whose addresses cannot be read may be the one that is meant. But it is no reason to
-      // complain of a second family that is only preferred.
-      boolean fits =
-          offer.listed().isEmpty()
-              ? service.needsAll() || family == service.families().getFirst()
-              : offer.listed().stream().anyMatch(a -> a.family() == family);
-      if (asked && fits) {
+      if (asked && fits(service, offer, family)) {
         Optional<Problem> problem =
             closed(service, offer, family).or(() -> from(service, offer, family));
         if (problem.isEmpty()) {
@@ -136,6 +131,17 @@ final class AddressSearch {
     return problems.stream()
         .min(Comparator.comparing(problem -> problem.reason() == PoolReason.NAMESPACE_NOT_ALLOWED))
         .or(() -> noPool(service, family));
+  }
+
+  /** A pool whose addresses cannot be read may be the one that is meant. */
+  private static boolean fits(Request service, Offer offer, Family family) {
+    if (!offer.listed().isEmpty()) {
+      return offer.listed().stream().anyMatch(address -> address.family() == family);
+    }
+    return offer.pool().borrows()
+        ? family == service.families().getFirst()
+        : offer.pool().spec().addresses().stream()
+            .anyMatch(entry -> AddressMistakes.looksLikeIpv6(entry) == (family == Family.IPV6));
   }
 
   private static Optional<Problem> noPool(Request service, Family family) {

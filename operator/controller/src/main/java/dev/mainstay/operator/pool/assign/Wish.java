@@ -65,7 +65,7 @@ public record Wish(
       List<String> texts, List<IpAddress> addresses, List<Family> families) {
     if (addresses.size() < texts.size()) {
       String text = String.join(",", texts);
-      String example = text.split(":", -1).length > 2 ? "2001:db8::200" : "192.0.2.200";
+      String example = AddressMistakes.looksLikeIpv6(text) ? "2001:db8::200" : "192.0.2.200";
       return AddressMistakes.ofSpelling(text)
           .or(
               () ->

@@ -13,6 +13,11 @@ public final class AddressMistakes {
 
   private AddressMistakes() {}
 
+  /** The family that a text was meant to have. One colon would be that of a port. */
+  public static boolean looksLikeIpv6(String text) {
+    return text.indexOf(':') != text.lastIndexOf(':');
+  }
+
   /** Why a text could not be read, if it has a form that other programs accept for IPv6. */
   public static Optional<String> ofSpelling(String text) {
     if (text.contains("[") || text.contains("]")) {

@@ -45,7 +45,7 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
     List<IpAddress> parsed = IpAddress.parseAll(ends);
     if (ends.size() > 2 || parsed.size() < ends.size() || padded) {
       String examples =
-          text.split(":", -1).length > 2
+          AddressMistakes.looksLikeIpv6(text)
               ? "like 2001:db8::200, 2001:db8::200-2001:db8::21f or 2001:db8::200/123."
               : "without leading zeros, like 192.0.2.200, 192.0.2.200-192.0.2.231 or 192.0.2.224/28.";
       return wrong(
