@@ -4,6 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.EndpointSamples;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +36,6 @@ class NodeSightTest {
     var report = EndpointSamples.speakingVrrp("a", Map.of("a", twin), backup);
 
     // Then
-    assertThat(new NodeSight("a", report, SEEN, failures).mayHold()).isEqualTo(mayHold);
+    assertThat(new NodeSight("a", report, SEEN, failures).mayHold(Family.IPV4)).isEqualTo(mayHold);
   }
 }
