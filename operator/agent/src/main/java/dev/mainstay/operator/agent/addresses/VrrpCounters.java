@@ -56,13 +56,16 @@ public record VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
     return file.text();
   }
 
-  /** The second byte of an advertisement is the router id; the first one ends with its type, 1. */
+  /**
+   * The second byte of an advertisement is the router id; the first one ends with its type, 1.
+   * After "meta l4proto", nft 1.1.3 would crash whenever it lists such a rule.
+   */
   private void count(ConfigWriter file, Vrrp vrrp) {
     for (IpAddress peer : vrrp.peers()) {
       file.line(
           family == Family.IPV4
               ? word("ip protocol 112 ip saddr")
-              : word("meta l4proto 112 ip6 hoplimit 255 ip6 saddr"),
+              : word("ip6 nexthdr 112 ip6 hoplimit 255 ip6 saddr"),
           address(peer),
           word("@th,4,4 1 @th,8,8"),
           whole(vrrp.routerId()),

@@ -1,6 +1,5 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
@@ -35,9 +34,9 @@ final class Fitness {
   }
 
   /** kube-proxy answers 503 if one family is unwell. Newer versions say in the body which one. */
-  static boolean isHealthy(Family family, Answer answer) {
+  static boolean isHealthy(Family family, int status, String body) {
     String fine = "(?i)\"" + family + "\"\\s*:\\s*\\{[^}]*\"healthy\"\\s*:\\s*true";
-    return answer.status() != 503 || Pattern.compile(fine).matcher(answer.body()).find();
+    return status != 503 || Pattern.compile(fine).matcher(body).find();
   }
 
   /** kube-proxy answers 503 both without pods and while it is unwell, so only the body counts. */

@@ -84,7 +84,9 @@ final class ProxyWatch {
       // No answer is a good one, because the cluster may have no kube-proxy. Its socket on [::]
       // takes IPv4 too.
       Optional<Answer> answer = client.ask(Node.LOOPBACK.socket(port.number()), "/livez");
-      return answer.map(a -> Fitness.isHealthy(port.family(), a)).or(() -> Optional.of(true));
+      return answer
+          .map(a -> Fitness.isHealthy(port.family(), a.status(), a.body()))
+          .or(() -> Optional.of(true));
     }
     // In its other modes, kube-proxy listens on all addresses.
     IpAddress host =
