@@ -155,6 +155,21 @@ class Ipv6AddressTest extends ImageTestBase {
   }
 
   @Test
+  void nodeThatHearsTheHolderStarts() throws IOException {
+    assertThat(
+            run(
+                """
+                agents
+                tell cp-1
+                await "holders $V6" cp-1
+                tell cp-2
+                await "states $V6" 'MASTER BACKUP NONE'
+                holders $V6
+                """))
+        .containsExactly("cp-1");
+  }
+
+  @Test
   void nodeThatCannotHearTheHolderDoesNotStart() throws IOException {
     assertThat(
             run(
