@@ -136,11 +136,23 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       return factory.nothing(
           EtcdReason.ANOTHER_TOPOLOGY_ACTIVE, true, summary, before, generation, paused);
     }
+    Optional<MalformedEndpoints> malformed = MalformedEndpoints.of(topology.getSpec());
+    if (malformed.isPresent() && malformed.get().all()) {
+      String summary = malformed.get().message();
+      return factory.nothing(
+          EtcdReason.MALFORMED_ENDPOINT, true, summary, before, generation, paused);
+    }
     if (seen.isEmpty()) {
       String summary = "no two rounds of probes have ended yet.";
       return factory.nothing(EtcdReason.FIRST_PROBES, false, summary, before, generation, paused);
     }
-    return factory.of(seen.get(), before, generation, paused);
+    EtcdTopologyStatus status = factory.of(seen.get(), before, generation, paused);
+    return malformed
+        .map(
+            m ->
+                factory.stalled(
+                    status, EtcdReason.MALFORMED_ENDPOINT, m.message(), before, generation))
+        .orElse(status);
   }
 
   private void record(

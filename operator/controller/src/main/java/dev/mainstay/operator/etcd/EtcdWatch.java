@@ -115,7 +115,8 @@ public record EtcdWatch(
 
   /** Whether both watch the same servers. Then one of the two resources is superfluous. */
   boolean sameServers(EtcdWatch other) {
-    boolean bothStacked = targets.stacked() && other.targets.stacked();
+    // The targets of an external etcd look stacked, too, if all its endpoints are malformed.
+    boolean bothStacked = secret.isEmpty() && other.secret.isEmpty();
     return bothStacked
         ? targets.clientPort() == other.targets.clientPort()
         : targets.endpoints().stream().anyMatch(other.targets.endpoints()::contains);
@@ -174,10 +175,8 @@ public record EtcdWatch(
     return zones;
   }
 
-  /**
-   * The schema allows only valid https URLs. Older objects may contain others, which are left out.
-   */
-  private static Optional<URI> url(String text) {
+  /** Empty for a malformed URL. {@link MalformedEndpoints} tells the user about those. */
+  static Optional<URI> url(String text) {
     try {
       URI url = URI.create(text);
       return "https".equals(url.getScheme()) && url.getHost() != null

@@ -107,6 +107,7 @@ public enum EtcdReason implements Reason {
   OBSERVING("Observing"),
   NOT_STALLED("NotStalled"),
   ANOTHER_TOPOLOGY_ACTIVE("AnotherTopologyActive"),
+  MALFORMED_ENDPOINT("MalformedEndpoint"),
   PAUSED_BY_USER("PausedByUser"),
   NOT_PAUSED("NotPaused");
 

@@ -5,6 +5,11 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec.Endpoint;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec.SecretRef;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec.Topology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
@@ -25,8 +30,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Counts the writes to the API server. The reconciler runs after every round, more often than in a
@@ -295,11 +303,39 @@ class EtcdTopologyReconcilerTest {
         .containsEntry("DisruptionAllowed", "False AddressNotRedundant");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # endpoints,                              index, Ready
+          https://[1:2:3],                          0,     Unknown MalformedEndpoint
+          https://[2001:db8::1] https://[1:2:3],    1,     True Healthy
+          """)
+  void malformedEndpointIsNamedAndOthersAreStillObserved(String urls, int index, String ready) {
+    // Given
+    replica.endpoints = Stream.of(urls.split(" ")).map(url -> new Endpoint(url, null)).toList();
+    replica.rounds(20);
+    int before = replica.writes;
+
+    // When
+    replica.rounds(2 * ROUNDS_A_MINUTE);
+
+    // Then
+    assertThat(SimulatedProber.truths(replica.status()))
+        .containsEntry("Stalled", "True MalformedEndpoint")
+        .containsEntry("Ready", ready);
+    assertThat(replica.status().conditions())
+        .filteredOn(condition -> condition.type().equals("Stalled"))
+        .allMatch(c -> c.message().contains("endpoints[%d].url https://[1:2:3],".formatted(index)));
+    assertThat(replica.writes - before).isLessThanOrEqualTo(2);
+  }
+
   /** The replica that leads, with the object that the API server stores. */
   private static final class Replica implements EventRecorder {
     final SimulatedProber prober;
     final EtcdTopologyReconciler reconciler;
     final List<String> events = new ArrayList<>();
+    List<Endpoint> endpoints = List.of();
     boolean paused;
     boolean conflict;
     int writes;
@@ -335,6 +371,12 @@ class EtcdTopologyReconcilerTest {
     void reconcile() {
       EtcdTopology topology = SimulatedProber.topology(stored, paused);
       topology.getMetadata().setGeneration(generation);
+      if (!endpoints.isEmpty()) {
+        var external = new External(endpoints, new SecretRef("etcd"));
+        topology.setSpec(
+            new EtcdTopologySpec(
+                Topology.External, null, external, null, null, null, paused, null));
+      }
       next = reconciler.reconcile(topology, this::write).getScheduleDelay().orElse(0L);
     }
 

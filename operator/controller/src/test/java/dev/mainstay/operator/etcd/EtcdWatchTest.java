@@ -196,6 +196,21 @@ class EtcdWatchTest {
   }
 
   @Test
+  void externalEtcdWithoutValidEndpointDoesNotDisplaceStackedOne() {
+    // Given
+    EtcdWatch stacked = EtcdWatch.of(topology("topology: Stacked"), nodes());
+    EtcdTopology malformed =
+        topology(
+            """
+            topology: External
+              external: {endpoints: [{url: "https://[1:2:3]"}], secretRef: {name: etcd}}
+            """);
+
+    // When, Then
+    assertThat(EtcdWatch.of(malformed, nodes()).sameServers(stacked)).isFalse();
+  }
+
+  @Test
   void watchCanBeSavedAsJson() throws Exception {
     // Given
     var json = new ObjectMapper();

@@ -12,7 +12,9 @@ import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Truth;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +99,28 @@ public final class StatusFactory {
       long generation,
       boolean paused) {
     return unknown(reason, stalled, summary, null, null, before, generation, paused);
+  }
+
+  /**
+   * The same status with Stalled set, for a mistake in the spec that lets the observation go on.
+   */
+  public EtcdTopologyStatus stalled(
+      EtcdTopologyStatus status,
+      EtcdReason reason,
+      String message,
+      @Nullable EtcdTopologyStatus before,
+      long generation) {
+    // The transition time is that of the written condition, not of the one that is replaced.
+    Stream<Condition> written =
+        set(before, generation).toList().stream()
+            .filter(condition -> condition.type().equals(ConditionType.STALLED.text()));
+    List<Condition> all =
+        Stream.concat(set(status, generation).toList().stream(), written).toList();
+    return status.withBackup(
+        status.backup(),
+        new ConditionSet(all, generation, clock)
+            .put(ConditionType.STALLED, Truth.TRUE, reason, message)
+            .toList());
   }
 
   /** Name of this replica. */

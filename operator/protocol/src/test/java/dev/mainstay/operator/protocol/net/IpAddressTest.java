@@ -68,4 +68,32 @@ class IpAddressTest {
   void prefixContainsTheAddressesOfItsNetwork(String prefix, String address, boolean expected) {
     assertThat(IpPrefix.of(prefix).contains(IpAddress.of(address))).isEqualTo(expected);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # subnet,         address,            reserved
+          192.0.2.11/24,    192.0.2.0,          true
+          192.0.2.11/24,    192.0.2.255,        true
+          192.0.2.11/24,    192.0.2.254,        false
+          192.0.2.11/24,    192.0.3.0,          false
+          192.0.2.11/31,    192.0.2.10,         false
+          192.0.2.11/32,    192.0.2.11,         false
+          2001:db8::11/64,  2001:db8::,         true
+          2001:db8::11/64,  2001:db8::1,        false
+          2001:db8::11/64,  2001:db8::1:0:0:0,  false
+          2001:db8::11/64,  2001:db8:0:1::,     false
+          2001:db8::11/120, 2001:db8::ff,       false
+          2001:db8::11/126, 2001:db8::10,       true
+          2001:db8::11/127, 2001:db8::10,       false
+          2001:db8::10/128, 2001:db8::10,       false
+          fd00::11/64,      fd00::,             true
+          2001:db8::11/64,  0.0.0.0,            false
+          192.0.2.11/24,    2001:db8::,         false
+          """)
+  void subnetReservesFirstAddressAndBroadcastOfIpv4(
+      String subnet, String address, boolean reserved) {
+    assertThat(IpPrefix.of(subnet).reserves(IpAddress.of(address))).isEqualTo(reserved);
+  }
 }
