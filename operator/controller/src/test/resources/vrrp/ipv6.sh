@@ -3,6 +3,7 @@
 # lifetime.sh, with configurations that have a virtual IP of each family.
 export V4=192.0.2.100 V6=2001:db8::1:0:0:100
 sed -i "s/9451 9452/9441 9442/; s/:ms1/:ms0/" /check/cp-?.conf /run/cp-?/keepalived.conf # the slot of agents.sh
+unshare -m sh -c "mount -t proc proc /mnt; echo 0 >/mnt/sys/net/ipv6/conf/br0/disable_ipv6" # Docker turns it off
 ip addr add 2001:db8::50/64 dev br0 nodad
 for i in 1 2 3; do
   ip -n "cp-$i" addr add "2001:db8::1$i/64" dev eth0 nodad
