@@ -19,7 +19,7 @@ awaits() {
 
 # A single node's only peer is its own loopback address.
 has_peers() {
-  grep '^ *[0-9a-f.:]* min_ttl 255$' "$ACTIVE" | grep -q -v -e ' 127.0.0.1 ' -e ' ::1 '
+  grep '^ *[0-9a-f.:]* min_ttl 255$' "$ACTIVE" | grep -q -v -e ' 127.0.0.1 ' -e ' ff01::12 '
 }
 
 # keepalived takes a check that cannot be executed for a success, so prove that ours can fail. It leaves the file

@@ -230,7 +230,7 @@ class Ipv6AddressTest extends ImageTestBase {
     assertThat(
             run(
                 """
-                sed -i '/unicast_fault_no_peer/d; /3 min_ttl/d; s/192.0.2.12 min/127.0.0.1 min/; s/2001:db8::12 min/::1 min/' /check/cp-1.conf
+                sed -i '/unicast_fault_no_peer/d; /3 min_ttl/d; s/192.0.2.12 min/127.0.0.1 min/; s/2001:db8::12 min/ff01::12 min/' /check/cp-1.conf
                 agents
                 tell cp-1
                 await "states $V6" 'MASTER NONE NONE'

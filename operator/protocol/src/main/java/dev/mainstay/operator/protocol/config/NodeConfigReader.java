@@ -125,7 +125,8 @@ final class NodeConfigReader {
         millis(setting(block, "advert_int").word(1)),
         source(setting(block, "unicast_src_ip").word(1)),
         addresses(block.stream().filter(l -> l.word(1).equals("min_ttl")).map(l -> l.word(0)))
-            .filter(peer -> !peer.inet().isLoopbackAddress()) // the peer of a single node
+            // the peer of a single node
+            .filter(peer -> !peer.inet().isLoopbackAddress() && !peer.inet().isMCNodeLocal())
             .toList());
   }
 

@@ -178,8 +178,9 @@ final class VrrpBlocks {
         word("unicast_peer"));
   }
 
+  /** Sending to ::1 from an interface fails. A group of ff01::/16 never leaves the node either. */
   private static ConfigWord loopback(Vrrp vrrp) {
-    return isIpv6(vrrp) ? word("::1") : word("127.0.0.1");
+    return isIpv6(vrrp) ? word("ff01::12") : word("127.0.0.1");
   }
 
   private static boolean isIpv6(Vrrp vrrp) {
