@@ -57,7 +57,9 @@ class AdviceLoopTest {
     reasons.removeAll(NEVER_STALL);
 
     // Then
-    assertThat(Stream.of(EarlyMistakes.ALL, LateMistakes.ALL).flatMap(List::stream))
+    assertThat(
+            Stream.of(EarlyMistakes.ALL, List.of(EarlyMistakes.ONLY_IPV6), LateMistakes.ALL)
+                .flatMap(List::stream))
         .extracting(Mistake::reason)
         .containsExactlyInAnyOrderElementsOf(reasons);
   }
@@ -89,6 +91,21 @@ class AdviceLoopTest {
 
     // When, Then
     LateMistakes.ALL.forEach(mistake -> follow(mistake, "True RolledOut"));
+  }
+
+  @Test
+  void adviceLetsAnEndpointWithOnlyIpv6GoOn() {
+    // Given
+    Mistake mistake = EarlyMistakes.ONLY_IPV6;
+    Runnable remedy = mistake.make().apply(user);
+    loop.start();
+    user.await("Stalled", "True " + mistake.reason().text(), mistake.advice());
+
+    // When
+    remedy.run();
+
+    // Then
+    user.await("Stalled", "False NotStalled", "");
   }
 
   private void follow(Mistake mistake, String ready) {

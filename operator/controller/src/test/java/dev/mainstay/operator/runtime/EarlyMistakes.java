@@ -60,6 +60,10 @@ final class EarlyMistakes {
           new Mistake(EndpointReason.NODES_SHARE_ADDRESS, "delete the Node", EarlyMistakes::twin),
           new Mistake(EndpointReason.NO_SLOT, "delete ds,cm -l", EarlyMistakes::leftovers));
 
+  /** Not in the list, because a paused resource does not stall for it. */
+  static final Mistake ONLY_IPV6 =
+      new Mistake(EndpointReason.SERVICE_NOT_IPV6, "remove the field", EarlyMistakes::onlyIpv6);
+
   private EarlyMistakes() {}
 
   /** Makes an older resource, and ranges of pods and Services. Call it before the start. */
@@ -72,6 +76,19 @@ final class EarlyMistakes {
     user.loop().objects().delete(ENDPOINTS, "main");
     user.create("elder", "'paused': true, 'port': 7443, " + vip("127.0.0.10", ""));
     user.create("main", "'paused': true, 'port': 8443, " + FREE);
+  }
+
+  /** Loopback always answers on ::1, so the nodes must report that address as theirs. */
+  private static Runnable onlyIpv6(User user) {
+    user.loop()
+        .editReports(
+            report -> {
+              String own = report.path("node").asText().replace("cp-", "fd00::");
+              report.withArray("/interfaces/0/addresses").add(own + "/64");
+              report.withObject("/vrrp/0").put("address", "::1");
+            });
+    user.edit("'kubernetesService': 'VirtualIP', " + vip("::1", ", 'interface': 'eth0'"));
+    return () -> user.edit("'kubernetesService': null");
   }
 
   private static String vip(String address, String more) {

@@ -35,7 +35,7 @@ final class LateMistakes {
           new Mistake(EndpointReason.POD_REFUSED, "Label namespace", LateMistakes::podSecurity),
           new Mistake(EndpointReason.POD_NOT_READY, "correct spec or node", LateMistakes::crash),
           new Mistake(EndpointReason.SWITCHOVER_FAILED, "uncordon cp-1", LateMistakes::cordon),
-          new Mistake(EndpointReason.SERVICE_NOT_IPV4, "Remove the field", LateMistakes::ipv6),
+          new Mistake(EndpointReason.SERVICE_NOT_IPV4, "remove the field", LateMistakes::ipv6),
           new Mistake(EndpointReason.SERVICE_TAKEN, "Remove the field", LateMistakes::taken),
           new Mistake(
               EndpointReason.OPERATOR_NEEDS_SERVICE, "operator.apiServerPort=", LateMistakes::port),
