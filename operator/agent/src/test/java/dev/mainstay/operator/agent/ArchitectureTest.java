@@ -31,7 +31,7 @@ class ArchitectureTest {
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
-          Duty Fitness Ownership Standing FilterTable Interfaces\
+          Duty Fitness Ownership Standing FilterTable Interfaces NftFamily\
           """
               .split("\\s"));
 

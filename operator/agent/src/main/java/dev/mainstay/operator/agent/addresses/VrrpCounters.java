@@ -5,6 +5,7 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
+import dev.mainstay.operator.agent.kernel.NftFamily;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
@@ -29,7 +30,7 @@ public record VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
 
   /** As nft names the family of the table. */
   public ConfigWord tableFamily() {
-    return family == Family.IPV4 ? word("ip") : word("ip6");
+    return NftFamily.keyword(family);
   }
 
   private ConfigWord table() {

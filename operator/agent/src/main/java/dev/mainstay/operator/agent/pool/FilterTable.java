@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.agent.kernel.NftFamily;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -24,7 +25,7 @@ record FilterTable(PoolSlot slot, Family family) {
   }
 
   private String ip() {
-    return family == Family.IPV4 ? "ip" : "ip6";
+    return NftFamily.keyword(family).text();
   }
 
   /** One transaction that replaces the table. Without addresses it only deletes it. */
@@ -52,7 +53,7 @@ record FilterTable(PoolSlot slot, Family family) {
    * passes too: IPv6 needs it to find neighbours and the size of packets.
    */
   private String table(List<String> addresses, List<String> ports) {
-    String type = family == Family.IPV4 ? "ipv4_addr" : "ipv6_addr";
+    String type = NftFamily.addressType(family).text();
     int icmp = family == Family.IPV4 ? 1 : 58;
     return """
       table %1$s %2$s {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.redirect;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.agent.kernel.NftFamily;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class NatConflicts {
   }
 
   private static String header(Family family) {
-    return family == Family.IPV4 ? "ip" : "ip6";
+    return NftFamily.keyword(family).text();
   }
 
   private static boolean isForUs(String rule, String destination, List<Vip> vips) {

@@ -7,6 +7,7 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.whole;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
+import dev.mainstay.operator.agent.kernel.NftFamily;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
@@ -43,9 +44,8 @@ public record RedirectTable(PortSlot slot, Family family) {
     return name().equals(chain.family() + " " + chain.table());
   }
 
-  /** What nftables calls the family, and its header. */
   private ConfigWord ip() {
-    return family == Family.IPV4 ? word("ip") : word("ip6");
+    return NftFamily.keyword(family);
   }
 
   /** A connection in the set {@code flows}, as a packet of its client shows it. */
@@ -111,7 +111,7 @@ public record RedirectTable(PortSlot slot, Family family) {
   }
 
   private void sets(ConfigWriter file) {
-    ConfigWord address = family == Family.IPV4 ? word("ipv4_addr") : word("ipv6_addr");
+    ConfigWord address = NftFamily.addressType(family);
     // Agents of earlier releases share this set, and their entries have a timeout.
     file.block(
         () -> {
