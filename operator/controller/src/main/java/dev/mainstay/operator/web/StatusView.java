@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.operator.endpoint.report.EndpointPage;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.endpoint.report.Standby;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.report.BackupLine;
 import dev.mainstay.operator.etcd.report.EtcdReport;
@@ -160,7 +161,7 @@ public record StatusView(
             ? new Fact("silent", Mark.UNKNOWN)
             : !holds.isEmpty()
                 ? new Fact("holder", Mark.GOOD)
-                : new Fact(fit ? "can take over" : "cannot take over", Mark.of(fit)),
+                : new Fact(Standby.text(reports).orElse("cannot take over"), Mark.of(fit)),
         reports.isEmpty()
             ? Fact.UNKNOWN
             : new Fact(working + " of " + balancers + " work", Mark.of(working == balancers)),

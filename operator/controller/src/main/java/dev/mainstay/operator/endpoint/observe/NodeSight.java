@@ -4,7 +4,6 @@ import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -86,16 +85,7 @@ public record NodeSight(
    * Whether the node could hold an address. This changes only when {@link #differsFrom} says so.
    */
   boolean mayHold(Family family) {
-    return !silent() && report != null && mayHold(report, family);
-  }
-
-  /** As {@link NodeReport#mayHold}, for one family. A fault of the other one does not count. */
-  public static boolean mayHold(NodeReport report, Family family) {
-    List<NodeReport.Vrrp> instances =
-        report.vrrp().stream().filter(vrrp -> vrrp.address().family() == family).toList();
-    return report.healthyLoadBalancers() > 0
-        && !instances.isEmpty()
-        && instances.stream().allMatch(NodeReport.Vrrp::takesPart);
+    return !silent() && report != null && report.mayHold(family);
   }
 
   /**

@@ -131,16 +131,14 @@ public final class EndpointPage {
     if (!held.isEmpty()) {
       return "has " + IpAddress.join(" ", held);
     }
-    return report.mayHold()
-        ? "can take over"
-        : "CANNOT take over (VRRP: %s)"
-            .formatted(
-                report.vrrp().isEmpty()
-                    ? "not started"
-                    : report.vrrp().stream()
-                        .map(Vrrp::state)
-                        .distinct()
-                        .collect(Collectors.joining(" ")));
+    return Standby.text(List.of(report))
+        .orElseGet(() -> "CANNOT take over (VRRP: %s)".formatted(states(report)));
+  }
+
+  private static String states(NodeReport report) {
+    return report.vrrp().isEmpty()
+        ? "not started"
+        : report.vrrp().stream().map(Vrrp::state).distinct().collect(Collectors.joining(" "));
   }
 
   /** The API servers, as the load balancers of that node see them. */

@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -218,7 +217,7 @@ public final class FaultTolerance implements AddressSurvival {
   }
 
   private static boolean mayHoldAny(NodeReport report) {
-    return Stream.of(Family.values()).anyMatch(family -> NodeSight.mayHold(report, family));
+    return Stream.of(Family.values()).anyMatch(report::mayHold);
   }
 
   /**
@@ -237,9 +236,7 @@ public final class FaultTolerance implements AddressSurvival {
         .allMatch(
             address ->
                 reports.stream()
-                    .anyMatch(
-                        r ->
-                            NodeSight.mayHold(r, address.family()) && r.vrrp(address).isPresent()));
+                    .anyMatch(r -> r.mayHold(address.family()) && r.vrrp(address).isPresent()));
   }
 
   private static List<NodeReport> without(String node, Map<String, NodeReport> reports) {

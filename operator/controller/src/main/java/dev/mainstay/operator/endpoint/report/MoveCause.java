@@ -120,7 +120,9 @@ final class MoveCause {
       return new Cause(Kind.Failover, "NodeExcluded");
     }
     String state = report.get().vrrp(move.address()).map(NodeReport.Vrrp::state).orElse("None");
-    if (state.equals("BACKUP") && report.get().mayHold() && preempts(move, plan)) {
+    if (state.equals("BACKUP")
+        && report.get().mayHold(move.address().family())
+        && preempts(move, plan)) {
       return new Cause(Kind.Switchover, "Preempted");
     }
     return new Cause(

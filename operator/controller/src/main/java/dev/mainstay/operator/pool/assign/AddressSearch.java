@@ -145,7 +145,7 @@ final class AddressSearch {
   }
 
   private static Optional<Problem> noPool(Request service, Family family) {
-    String addresses = Problem.named(family) + " addresses";
+    String addresses = family.label() + " addresses";
     return problem(
         PoolReason.NO_POOL,
         service.wish().pool().given()
@@ -182,7 +182,7 @@ final class AddressSearch {
                 problem(
                     PoolReason.POOL_FULL,
                     "%s has no free %s address. Add some to its spec.addresses, delete a Service, or share"
-                            .formatted(offer.pool().subject(), Problem.named(family))
+                            .formatted(offer.pool().subject(), family.label())
                         + " an address by the annotation "
                         + Wish.SHARING_KEY
                         + "."));

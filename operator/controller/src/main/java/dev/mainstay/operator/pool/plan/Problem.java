@@ -2,7 +2,6 @@ package dev.mainstay.operator.pool.plan;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.PoolReason;
 import java.util.Collection;
@@ -28,11 +27,6 @@ public record Problem(PoolReason reason, String message) {
     String first =
         items.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
     return items.size() > NAMED ? "%s and %d more".formatted(first, items.size() - NAMED) : first;
-  }
-
-  /** As {@code spec.ipFamilies} of a Service has it. */
-  public static String named(Family family) {
-    return family == Family.IPV4 ? "IPv4" : "IPv6";
   }
 
   /** A user's text, for a message. */

@@ -34,7 +34,7 @@ final class Subnets {
                 .formatted(Problem.some(outside))
             + " of the nodes' subnet, or name the interface in spec.interface."
         : "spec.interface is %s, and no node has such an interface with an %s address. Correct it, or leave it out."
-            .formatted(iface, Problem.named(outside.getFirst().family()));
+            .formatted(iface, outside.getFirst().family().label());
   }
 
   private static List<Node> up(PoolNodes nodes) {

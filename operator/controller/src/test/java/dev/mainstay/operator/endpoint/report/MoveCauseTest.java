@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.testing.Addresses.VIP;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
@@ -15,6 +16,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,6 +62,21 @@ class MoveCauseTest {
     // Then
     assertThat(MoveCause.observed(move, plan(preempt), view, NOW, "Keepalived"))
         .isEqualTo(new Cause(kind, cause));
+  }
+
+  @Test
+  void faultOfTheOtherFamilyDoesNotTurnPreemptionIntoFailover() {
+    // Given
+    var up = new NodeReport.LoadBalancer(true, 3, "h", true, Map.of(), List.of());
+    var ipv4 = new NodeReport.Vrrp(VIP, "eth0", "BACKUP", null, false);
+    var ipv6 = new NodeReport.Vrrp(ip("2001:db8::100"), "eth0", "FAULT", null, false);
+    var report = EndpointSamples.report("cp-2", Map.of("a", up), ipv4, ipv6);
+    var view = EndpointSamples.view(new NodeSight("cp-2", report, NOW, 0));
+    var move = new Transition(VIP, "cp-2", "cp-1", NOW.minusSeconds(3), 20, 1, "cp-3");
+
+    // Then
+    assertThat(MoveCause.observed(move, plan(true), view, NOW, "Keepalived"))
+        .isEqualTo(new Cause(Kind.Switchover, "Preempted"));
   }
 
   private static EndpointPlan plan(boolean preempt) {

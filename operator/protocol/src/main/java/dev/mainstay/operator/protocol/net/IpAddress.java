@@ -39,6 +39,11 @@ public final class IpAddress implements Comparable<IpAddress> {
     public int bits() {
       return bits;
     }
+
+    /** As people write it, and as Kubernetes does. */
+    public String label() {
+      return this == IPV4 ? "IPv4" : "IPv6";
+    }
   }
 
   private final InetAddress inet;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.Collection;
 import java.util.Comparator;
@@ -242,6 +243,14 @@ public record NodeReport(
   /** Whether the node holds the addresses or could take them over at once. */
   public boolean mayHold() {
     return healthyLoadBalancers() > 0 && !vrrp.isEmpty() && vrrp.stream().allMatch(Vrrp::takesPart);
+  }
+
+  /** The same for the addresses of one family. A fault of the other one does not count. */
+  public boolean mayHold(Family family) {
+    List<Vrrp> instances = vrrp.stream().filter(v -> v.address().family() == family).toList();
+    return healthyLoadBalancers() > 0
+        && !instances.isEmpty()
+        && instances.stream().allMatch(Vrrp::takesPart);
   }
 
   /**
