@@ -17,6 +17,8 @@ rm -rf "$folder"
 mkdir -p "$folder"
 git archive "$commit" | tar -x -C "$folder"
 cd "$folder"
-step "package the previous version" bash "$LAB/run.sh" ./mvnw -B -pl :mainstay-operator -am -DskipTests -Dspotless.check.skip package
+modules=:mainstay-operator
+[[ ! -d operator/backup ]] || modules+=,operator/backup
+step "package the previous version" bash "$LAB/run.sh" ./mvnw -B -pl "$modules" -am -DskipTests -Dspotless.check.skip package
 step "build its image" bash operator/images/build.sh mainstay/mainstay:previous
 echo "$commit" >commit
