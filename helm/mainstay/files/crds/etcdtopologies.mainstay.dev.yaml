@@ -181,7 +181,8 @@ spec:
                       - url
                       type: object
                       x-kubernetes-validations:
-                      - messageExpression: "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ? 'Give each member an entry of its own.' : 'Write the scheme https, a host name or address, and the client port, without a path or a slash at the end: etcd is asked with a client certificate, and never over plain HTTP.')"
+                      - message: an endpoint is not https://host:port. Give each member such an entry.
+                        messageExpression: "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ? 'Give each member an entry of its own.' : 'Write the scheme https, a host name or address, and the client port, without a path or a slash at the end: etcd is asked with a client certificate, and never over plain HTTP.')"
                         rule: "self.url.matches(r'^https://(([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?[.])*[A-Za-z]([A-Za-z0-9-]*[A-Za-z0-9])?|(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])([.](25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])){3}|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')"
                     maxItems: 9
                     minItems: 1

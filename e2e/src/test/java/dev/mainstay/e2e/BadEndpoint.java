@@ -31,7 +31,8 @@ final class BadEndpoint {
       FE80::1,                  7443, '',         it is link-local
       ff02::12,                 7443, '',         it is multicast
       ::ffff:a00:1,             7443, '',         it is IPv4-mapped
-      ::1,                      7443, '',         loopback
+      ::1,                      7443, '',         it is loopback
+      ::,                       7443, '',         it is unspecified
       2001:db8::1::2,           7443, '',         it is malformed
       '192.0.2.1, fd00::1',     7443, '',         one address in each entry
       '192.0.2.1, 192.0.2.2',   7443, '',         one address in each entry

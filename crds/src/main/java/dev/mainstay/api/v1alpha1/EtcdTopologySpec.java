@@ -126,6 +126,7 @@ public record EtcdTopologySpec(
   /** The client address of one member. */
   @ValidationRule(
       value = "self.url.matches(r'^https://(" + Endpoint.HOST + ")" + Endpoint.PORT + "$')",
+      message = "an endpoint is not https://host:port. Give each member such an entry.",
       messageExpression =
           "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ?"
               + " 'Give each member an entry of its own.' : 'Write the scheme https, a host name or"

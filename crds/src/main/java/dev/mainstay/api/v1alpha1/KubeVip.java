@@ -103,6 +103,7 @@ public record KubeVip(
   @ValidationRule(
       value = "isIP(self.address) && ip(self.address).family() == 4",
       fieldPath = ".address",
+      message = "the address of a BGP peer is no IPv4 address. Set that of the router.",
       messageExpression =
           "'the address of a BGP peer is no IPv4 address: ' + ("
               + Texts.ADDRESS_MISTAKES

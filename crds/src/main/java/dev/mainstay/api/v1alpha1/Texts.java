@@ -35,7 +35,9 @@ final class Texts {
           + " itself.'"
           + " : self.address.matches('(?i)^ff..:') ? 'it is multicast. Choose a free address of the"
           + " subnet of the nodes.'"
-          + " : 'it is malformed, loopback or unspecified. Write one such as 2001:db8::100.') : ";
+          + " : (self.address.matches('^[0:]+$') ? 'it is unspecified.'"
+          + " : self.address.matches('^[0:]+1$') ? 'it is loopback.' : 'it is malformed.')"
+          + " + ' Write one such as 2001:db8::100.') : ";
 
   static final String SECRET_WITH_NAMESPACE =
       "write the name of the Secret alone. It has to be in the namespace of the operator.";

@@ -76,7 +76,9 @@ final class ApiReference {
       text.append("The API server also refuses a resource with one of these messages:\n\n");
       rules.stream()
           .flatMap(JsonNode::valueStream)
-          .forEach(rule -> text.append("- " + prose(rule.path("message").asText()) + "\n"));
+          .map(rule -> rule.required("message").asText())
+          .distinct()
+          .forEach(message -> text.append("- " + prose(message) + "\n"));
     }
     return text.toString();
   }
