@@ -14,6 +14,7 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.SwitchoverEnd;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out why an address moved: either the operator moved it, or something failed. Pure. */
@@ -128,23 +130,38 @@ final class MoveCause {
     return new Cause(
         Kind.Failover,
         switch (state) {
-          case "FAULT" -> "LoadBalancersFailed";
+          case "FAULT" ->
+              lostSource(report.get(), move, plan) ? "NodeAddressLost" : "LoadBalancersFailed";
           case "BACKUP", "MASTER" -> program + "Interrupted";
           case "NO_BGP_SESSION" -> "BgpSessionLost";
           default -> program + "Stopped";
         });
   }
 
+  /** Whether the node lacks the IPv6 address from which it sends VRRP. */
+  private static boolean lostSource(NodeReport report, Transition move, EndpointPlan plan) {
+    return move.address().family() == Family.IPV6
+        && candidates(move, plan)
+            .filter(c -> c.node().equals(move.from()))
+            .anyMatch(c -> report.interfaces().stream().noneMatch(nic -> hasSource(nic, c)));
+  }
+
+  private static boolean hasSource(NodeReport.Nic nic, Candidate candidate) {
+    return nic.name().equals(candidate.iface())
+        && nic.addresses().stream().anyMatch(own -> own.address().equals(candidate.source()));
+  }
+
+  private static Stream<Candidate> candidates(Transition move, EndpointPlan plan) {
+    return plan.instances().stream()
+        .filter(i -> i.address().equals(move.address()))
+        .flatMap(i -> i.candidates().stream());
+  }
+
   private static boolean preempts(Transition move, EndpointPlan plan) {
     if (!plan.spec().failover().preempt()) {
       return false;
     }
-    List<String> falling =
-        plan.instances().stream()
-            .filter(i -> i.address().equals(move.address()))
-            .flatMap(i -> i.candidates().stream())
-            .map(Candidate::node)
-            .toList();
+    List<String> falling = candidates(move, plan).map(Candidate::node).toList();
     int to = falling.indexOf(move.to());
     return to >= 0 && to < falling.indexOf(move.from());
   }

@@ -131,7 +131,10 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
       return new Line(
           Truth.FALSE,
           PoolReason.NO_BACKUP,
-          "Fewer than two nodes can hold addresses. Add a node, or repair one.");
+          "Fewer than two nodes can hold addresses. "
+              + (state.offer().problem().isPresent()
+                  ? "First correct what Stalled names."
+                  : "Add a node, or repair one."));
     }
     if (state.pool().borrows()) {
       return new Line(

@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -77,6 +78,24 @@ class MoveCauseTest {
     // Then
     assertThat(MoveCause.observed(move, plan(true), view, NOW, "Keepalived"))
         .isEqualTo(new Cause(Kind.Switchover, "Preempted"));
+  }
+
+  @ParameterizedTest(name = "with {0}: {1}")
+  @CsvSource({"2001:db8::11/64, LoadBalancersFailed", "192.0.2.11/24, NodeAddressLost"})
+  void lostIpv6AddressIsNotBlamedOnHaproxy(String own, String cause) {
+    // Given
+    var address = ip("2001:db8::100");
+    var vrrp = new NodeReport.Vrrp(address, "eth0", "FAULT", null, false);
+    var nic = new NodeReport.Nic("eth0", null, List.of(IpPrefix.of(own)));
+    var report =
+        new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(nic), List.of(), false, null);
+    var view = EndpointSamples.view(new NodeSight("cp-1", report, NOW, 0));
+    var move = new Transition(address, "cp-1", "cp-2", NOW.minusSeconds(3), 20, 1, "cp-3");
+    var plan = Plans.of(Specs.with("port: 6443"), Plans.instance(address, 51, 3, false));
+
+    // Then
+    assertThat(MoveCause.observed(move, plan, view, NOW, "Keepalived"))
+        .isEqualTo(new Cause(Kind.Failover, cause));
   }
 
   private static EndpointPlan plan(boolean preempt) {

@@ -74,6 +74,18 @@ class PoolConditionsTest {
   }
 
   @Test
+  void refusedNewPoolDoesNotBlameTheNodes() {
+    // When
+    AddressPoolStatus status = sim.pool("new", "addresses: [x]").settleAndWait().status("new");
+
+    // Then
+    assertThat(status.conditions())
+        .filteredOn(condition -> condition.type().equals("FaultTolerant"))
+        .singleElement()
+        .satisfies(condition -> assertThat(condition.message()).contains("what Stalled names"));
+  }
+
+  @Test
   void statusShowsAddressesAndNodes() {
     // When
     sim.around.foreign.add(IpAddress.of("192.0.2.203"));
