@@ -124,7 +124,8 @@ class DualStackTest {
         .hasSize(3)
         .containsOnly(Family.IPV4);
     assertThat(sim.status("lan").readyNodes()).isEqualTo("3/3");
-    assertThat(sim.status("lan").nodes().getLast().problem()).contains("has no IPv6 address");
+    assertThat(sim.status("lan").nodes().getLast().problem())
+        .contains("has no IPv6 address", "disable_ipv6");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.Ipv6Advice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +49,6 @@ public final class SourceLoss {
     if (links.stream().anyMatch(link -> link.tentative().contains(source))) {
       return "tentative: duplicate address detection has not ended, or another machine has it";
     }
-    return source.family() == Family.IPV4
-        ? "gone"
-        : "gone. Linux drops IPv6 addresses when their link goes down: if it does not come back,"
-            + " add it again, and set the sysctl keep_addr_on_down to 1";
+    return source.family() == Family.IPV4 ? "gone" : "gone. " + Ipv6Advice.LOST;
   }
 }

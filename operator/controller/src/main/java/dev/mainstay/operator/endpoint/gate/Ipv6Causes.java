@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.protocol.net.Ipv6Advice;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
 import dev.mainstay.operator.vrrp.plan.Placement;
@@ -17,6 +18,8 @@ import java.util.Optional;
 
 /** Explains why a node has no place for an IPv6 address. Pure. */
 final class Ipv6Causes {
+  private static final String NONE =
+      "no IPv6 address of its own, only link-local ones, or " + Ipv6Advice.TURNED_OFF;
 
   private Ipv6Causes() {}
 
@@ -42,7 +45,7 @@ final class Ipv6Causes {
             .toList();
     String has =
         own.isEmpty()
-            ? "no IPv6 address of the node (a link-local one does not count)"
+            ? NONE
             : "only temporary, tentative, deprecated or duplicate IPv6 addresses (%s)"
                 .formatted(IpAddress.join(", ", own));
     return "interface %s of node %s has %s. VRRP needs one that stays: give it a static address, and check it with ip -6 address show dev %1$s."
@@ -52,9 +55,8 @@ final class Ipv6Causes {
   private static Optional<String> noSubnet(Snapshot seen, VirtualAddress vip, NodeFacts node) {
     if (node.interfaces().allMatch(nic -> nic.ipv6().isEmpty())) {
       return Optional.of(
-          ("node %s has no IPv6 address (a link-local one does not count). Give each node one of that"
-                  + " subnet, or remove the entry.")
-              .formatted(node.name()));
+          "node %s has %s. Give each node an address of that subnet, or remove the entry."
+              .formatted(node.name(), NONE));
     }
     // Routers announce the subnet, and that is a /64 nearly everywhere.
     var subnet = new IpPrefix(vip.address(), 64);

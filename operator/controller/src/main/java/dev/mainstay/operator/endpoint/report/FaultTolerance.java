@@ -151,7 +151,10 @@ public final class FaultTolerance implements AddressSurvival {
           Truth.FALSE, EndpointReason.NO_NODE_TO_SPARE, "No node can hold the address now.");
     }
     int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
-    long able = reports.values().stream().filter(FaultTolerance::mayHoldAny).count();
+    long able =
+        reports.values().stream()
+            .filter(r -> addresses.stream().allMatch(a -> r.mayHold(a.family())))
+            .count();
     String counts =
         "%d of %d nodes can hold the address and %d of %d API servers answer"
             .formatted(able, seen.nodes().size(), up, seen.backends());

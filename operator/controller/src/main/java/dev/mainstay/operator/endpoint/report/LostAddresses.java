@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.Ipv6Advice;
 import dev.mainstay.operator.status.Line;
 import java.util.List;
 
@@ -31,9 +32,7 @@ final class LostAddresses {
         : new Line(
             line.truth(),
             line.reason(),
-            ("%s Node %s, and can hold no IPv6 virtual IP there. Linux drops IPv6 addresses when a"
-                    + " link goes down, and disables duplicates. Bring the link up, add the address"
-                    + " again, and set net.ipv6.conf.all.keep_addr_on_down=1.")
-                .formatted(line.message(), String.join("; node ", lost)));
+            "%s Node %s, and can hold no IPv6 virtual IP there. %s. A duplicate address does not count."
+                .formatted(line.message(), String.join("; node ", lost), Ipv6Advice.LOST));
   }
 }

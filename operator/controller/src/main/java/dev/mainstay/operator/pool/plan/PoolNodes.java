@@ -6,6 +6,7 @@ import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.protocol.net.Ipv6Advice;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -161,7 +162,7 @@ public record PoolNodes(
     }
     List<IpPrefix> own = nics(node).flatMap(PoolNodes::ipv6).toList();
     if (own.isEmpty()) {
-      return Optional.of("has no IPv6 address, or only link-local ones");
+      return Optional.of("has no IPv6 address, only link-local ones, or " + Ipv6Advice.TURNED_OFF);
     }
     return pool.spec().iface() != null || own.stream().anyMatch(prefix -> prefix.contains(address))
         ? Optional.of("has only temporary, tentative or deprecated IPv6 addresses in that network")

@@ -30,6 +30,7 @@ class Ipv6PolicyTest {
           first of the subnet   | fd00::     |           | fd00::11/64  | first address, on which routers answer
           not canonical         | FD00::100  |           | fd00::11/64  | RFC 5952
           no IPv6               | fd00::100  |           | ''           | node cp-1 has no IPv6 address
+          turned off            | fd00::100  |           | ''           | disable_ipv6
           none on the interface | fd00::100  | eth0      | ''           | eth0 of node cp-1 has no IPv6 address
           only unstable ones    | fd00::100  |           | ~fd00::a/64  | only temporary, tentative
           DHCPv6                | fd00::100  |           | fd00::11/128 | Set spec.virtualIPs[1].interface
