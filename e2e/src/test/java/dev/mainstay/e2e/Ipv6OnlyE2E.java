@@ -58,6 +58,7 @@ class Ipv6OnlyE2E {
   void mend() {
     cluster.faults().mendAll();
     cluster.nodes().forEach(cluster::awaitReady);
+    mainstay.delete("wrong");
   }
 
   /** Runs first, because it needs a cluster without an endpoint. */
@@ -136,6 +137,20 @@ class Ipv6OnlyE2E {
 
   @Test
   @Order(5)
+  void ipv4AddressIsRefusedWithTheCause() {
+    // When
+    new Ipv6Address(mainstay, "wrong", cluster.virtualIp(Family.IPV4, 1)).apply("port: 7443");
+
+    // Then
+    var refused =
+        mainstay.awaitEndpoint(
+            "wrong", "it is Stalled", LONG, e -> Conditions.status(e, "Stalled").equals("True"));
+    assertThat(Conditions.find(refused, "Stalled").orElseThrow().message())
+        .contains("spec.virtualIPs has only IPv4 addresses", "--node-ip");
+  }
+
+  @Test
+  @Order(6)
   void watchComesBackAfterTheHolderDies() {
     // Given
     serve();
@@ -147,7 +162,7 @@ class Ipv6OnlyE2E {
 
   /** Runs last, because other tests should not depend on a cluster that was restored. */
   @Test
-  @Order(6)
+  @Order(7)
   void backupBringsTheClusterBack() {
     // Given
     serve();

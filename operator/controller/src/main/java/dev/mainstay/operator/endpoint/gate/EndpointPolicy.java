@@ -33,6 +33,7 @@ public final class EndpointPolicy {
     verdicts.addAll(SpecPolicy.verdicts(seen));
     verdicts.add(NodePolicy.nodesAreComplete(seen));
     verdicts.add(NodePolicy.nodesAreSelected(seen));
+    verdicts.add(NodePolicy.someNodeHasIpv4IfNeeded(seen));
     verdicts.add(PortPolicy.isOurs(seen));
     for (VirtualAddress vip : seen.virtualIps()) {
       verdicts.add(AddressPolicy.belongsToThisResource(seen, vip));

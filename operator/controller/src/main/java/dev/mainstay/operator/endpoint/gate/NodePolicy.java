@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
@@ -59,6 +60,25 @@ final class NodePolicy {
                     .formatted(
                         EndpointPolicy.subject(seen), Node.selectorText(seen.spec().nodeLabels()))
                 + " selector.")
+        : new Allow();
+  }
+
+  /** Such nodes take no part, so no agent would ever report. */
+  static Verdict someNodeHasIpv4IfNeeded(Snapshot seen) {
+    List<Node> selected =
+        seen.cluster().nodes().stream().filter(n -> seen.nodes().containsKey(n.name())).toList();
+    boolean onlyIpv6 =
+        selected.stream().noneMatch(node -> node.internalIp(Family.IPV4).isPresent())
+            && selected.stream().anyMatch(node -> node.internalIp(Family.IPV6).isPresent());
+    return onlyIpv6
+            && !seen.hasIpv6()
+            && seen.nodes().keySet().stream().noneMatch(seen.allocation()::seats)
+        ? new Reject(
+            EndpointReason.NO_INTERFACE_FOR_ADDRESS,
+            ("%s: spec.virtualIPs has only IPv4 addresses, but the InternalIPs of nodes %s are IPv6."
+                    + " Choose an IPv6 address of their subnet, or add an IPv4 address to each kubelet's"
+                    + " --node-ip.")
+                .formatted(EndpointPolicy.subject(seen), String.join(", ", seen.nodes().keySet())))
         : new Allow();
   }
 

@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,30 @@ class Ipv6PolicyTest {
           .isInstanceOfSatisfying(
               Verdict.Reject.class, r -> assertThat(r.message()).contains(message));
     }
+  }
+
+  @ParameterizedTest(name = "{0} on nodes with {1} and {2}")
+  @CsvSource({
+    "192.0.2.100, fd00::11,   fd00::12, true",
+    "192.0.2.100, fd00::11,   '',       true",
+    "192.0.2.100, 192.0.2.11, fd00::12, false",
+    "192.0.2.100, '',         '',       false",
+    "fd00::100,   fd00::11,   fd00::12, false"
+  })
+  void ipv4IsRefusedIfTheNodesHaveOnlyIpv6(
+      String address, String first, String second, boolean refused) {
+    // Given
+    Snapshot seen =
+        new SnapshotBuilder(Specs.of("virtualIPs: [{address: '%s'}]".formatted(address)))
+            .node("cp-1", IpAddress.parse(first).orElse(null), false)
+            .node("cp-2", IpAddress.parse(second).orElse(null), false)
+            .build();
+
+    // When
+    Verdict verdict = EndpointPolicy.mayServe(seen);
+
+    // Then: otherwise it waits for the agents
+    assertThat(verdict).isInstanceOf(refused ? Verdict.Reject.class : Verdict.Hold.class);
   }
 
   @Test
