@@ -26,7 +26,8 @@ public final class Ipv6Section {
       """
       In the dual-stack cluster one node holds both virtual IPs, so the clients of both families see the same faults. They
       run on the worker's host, and etcd's leader survives. The rest is as for [real clients](#real-clients), with the
-      profile Balanced. The goal: no median of IPv6 is more than %d %% above that of IPv4.
+      profile Balanced. The goal: no median of IPv6 is more than %d %% above that of IPv4. The direct writes use no
+      virtual IP. The watches follow them, so a watch's time includes their pauses.
       """
           .formatted(GOAL_PERCENT);
 
@@ -75,7 +76,18 @@ public final class Ipv6Section {
                     ipv4.map(figures -> result(figures.median(), worst.get())).orElse("")));
       }
     }
-    return text.toString();
+    return text + directWrites(table);
+  }
+
+  /** They use no virtual IP, so they show how much of a switchover's time is the machine's. */
+  private static String directWrites(FaultTable table) {
+    var row = new ClientRow(Scenario.SWITCHOVER, ClientKind.DIRECT_WRITER, null);
+    Optional<Figures> dual = row.figures(table, MeasuredSystem.MAINSTAY_DUAL_STACK, false);
+    Optional<Figures> only = row.figures(table, MeasuredSystem.MAINSTAY_IPV6, false);
+    return dual.isEmpty() && only.isEmpty()
+        ? ""
+        : "| %s | longest pause of the direct writes | %s | | %s | |\n"
+            .formatted(ClientsSection.fault(Scenario.SWITCHOVER), cell(dual), cell(only));
   }
 
   private static String cell(Optional<Figures> figures) {
