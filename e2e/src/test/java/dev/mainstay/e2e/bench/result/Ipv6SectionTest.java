@@ -40,6 +40,22 @@ class Ipv6SectionTest {
   }
 
   @Test
+  void switchoverShowsThePauseOfTheDirectWrites() {
+    // Given
+    var times =
+        new ClientTimes(false, Map.of(ClientKind.DIRECT_WRITER, new Gap(400, true)), Map.of());
+    FaultTable table =
+        TABLE.with(
+            new RowKey(MeasuredSystem.MAINSTAY_IPV6, Scenario.SWITCHOVER),
+            "Balanced",
+            Samples.HERE,
+            Samples.run(14, 280, 5, null, 50).with(times));
+
+    // When, Then
+    assertThat(Ipv6Section.of(table)).contains("direct writes | not measured | | 0.4 (1) | |");
+  }
+
+  @Test
   void sectionsOfBothFamiliesKeepEachOthersText() {
     // Given
     String before = "# Benchmarks\n\n## Real clients\n\nMeasured elsewhere.\n";
