@@ -19,6 +19,9 @@ git archive "$commit" | tar -x -C "$folder"
 cd "$folder"
 modules=:mainstay-operator
 [[ ! -d operator/backup ]] || modules+=,operator/backup
-step "package the previous version" bash "$LAB/run.sh" ./mvnw -B -pl "$modules" -am -DskipTests -Dspotless.check.skip package
+options=(-DskipTests -Dspotless.check.skip)
+# The jars must be where the build.sh of that commit looks for them.
+if grep -q target/unchecked operator/images/build.sh; then options=(-Dunchecked -Dmaven.test.skip); fi
+step "package the previous version" bash "$LAB/run.sh" ./mvnw -B -pl "$modules" -am "${options[@]}" package
 step "build its image" bash operator/images/build.sh mainstay/mainstay:previous
 echo "$commit" >commit

@@ -8,12 +8,12 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=operator/images/image.sh
 source "$here/image.sh"
 
-target=$here/../controller/target
+target=$here/../controller/target/unchecked
 image=${1:-mainstay/mainstay:dev}
 jar_in() { find "$1" -maxdepth 1 -name 'mainstay-*.jar' ! -name '*-sources.jar' 2>/dev/null | LC_ALL=C sort | tail -n 1 || true; }
-jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target") backup=$(jar_in "$here/../backup/target")
+jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target/unchecked") backup=$(jar_in "$here/../backup/target/unchecked")
 if [[ -z $jar || -z $agent || -z $backup || ! -d $target/lib ]]; then
-  echo "$image not built: a jar is missing. Run ./mvnw -pl operator/controller,operator/backup -am package first." >&2
+  echo "$image not built: a jar is missing. Run: bash e2e/lab/package.sh jars" >&2
   exit 1
 fi
 if ! docker image inspect "$base_image" >/dev/null 2>&1; then
@@ -30,7 +30,7 @@ cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"
 cp "$agent" "$staged/mainstay-agent.jar"
 mkdir "$staged/backup"
-cp -r "$here/../backup/target/lib" "$staged/backup/lib"
+cp -r "$here/../backup/target/unchecked/lib" "$staged/backup/lib"
 cp "$backup" "$staged/backup/mainstay-backup.jar"
 # What the training is made of; it is compiled in the build and stays out of the image.
 tests=$here/../controller/src/test training=$staged/training/src/test
