@@ -24,6 +24,7 @@
     <module>operator/backup</module>
     <module>operator/controller</module>
     <module>e2e</module>
+    <module>e2e/bench</module>
   </modules>
 
   <properties>

@@ -3,12 +3,12 @@ package dev.mainstay.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
-import dev.mainstay.e2e.bench.system.KubeVip;
 import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.peers.KubeVip;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,6 @@ package dev.mainstay.e2e;
 import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.bench.fault.EtcdStop;
 import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.lab.EtcdLeader;
@@ -82,13 +81,12 @@ class FailingApiServerE2E {
   @Test
   @Order(3)
   void serverWithoutItsEtcdMemberLosesItsConnectionsAndTheOthersKeepTheirs() {
-    var fault = new EtcdStop(cluster);
     try (RealClients clients = watchEachServer()) {
       // Given
       List<String> before = connections();
 
       // When
-      fault.strike(victim);
+      cluster.faults().stopEtcd(victim);
       clients.faultBegan();
 
       // Then: the kubelet would restart the API server only after 80 s
@@ -97,7 +95,7 @@ class FailingApiServerE2E {
       assertThat(cluster.faults().processes(victim, "^kube-apiserver ")).isEqualTo(server);
       assertThat(connections().stream().filter(before::contains)).hasSize(before.size() - 1);
     } finally {
-      fault.repair(victim);
+      cluster.faults().restartWithEtcd(victim);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.mainstay.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.bench.system.KubeVip;
 import dev.mainstay.e2e.lab.ConnectionProbe;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
@@ -10,6 +9,7 @@ import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.peers.KubeVip;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,8 +4,8 @@ import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
-import dev.mainstay.e2e.bench.HeldWatches;
 import dev.mainstay.e2e.clients.Ending;
+import dev.mainstay.e2e.clients.HeldWatches;
 import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;

@@ -15,6 +15,8 @@ public final class Faults {
   private static final String API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
   private static final String API_SERVER_AWAY = "/etc/lab/kube-apiserver.yaml";
 
+  private static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
+  private static final String ETCD_AWAY = "/etc/lab/etcd.yaml";
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final String CUT_TABLE = "lab_cut";
   private static final String DROP_TABLE = "lab_drop";
@@ -84,6 +86,24 @@ public final class Faults {
   /** Does not wait until the API server answers. */
   public void startApiServer(LabNode node) {
     move(node, API_SERVER_AWAY, API_SERVER);
+  }
+
+  /** Kills the etcd member of a node, and keeps the kubelet from starting it again. */
+  public void stopEtcd(LabNode node) {
+    cluster
+        .exec(node, "sh", "-ec", "mv %s %s; pkill -KILL -x etcd".formatted(ETCD, ETCD_AWAY))
+        .orThrow("stopping etcd on " + node.name());
+  }
+
+  /**
+   * Ends {@link #stopEtcd} by a restart of the whole node. Starting only the member takes a minute
+   * longer until all is ready.
+   */
+  public void restartWithEtcd(LabNode node) {
+    move(node, ETCD_AWAY, ETCD);
+    killNode(node);
+    startNode(node);
+    cluster.awaitReady(node);
   }
 
   private static void move(LabNode node, String from, String to) {

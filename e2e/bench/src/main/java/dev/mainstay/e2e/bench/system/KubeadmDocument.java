@@ -8,6 +8,7 @@ import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.peers.StaticPodPeer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** keepalived and HAProxy as static pods, with the settings from kubeadm's documentation. */
-final class KubeadmDocument extends Competitor {
+final class KubeadmDocument extends StaticPodPeer implements Competitor {
   private static final String FOLDER = "/peers/kubeadm-document/";
   private static final int PORT = 8443;
 
@@ -48,7 +49,7 @@ final class KubeadmDocument extends Competitor {
   }
 
   @Override
-  Map<String, String> files(LabNode node) {
+  protected Map<String, String> files(LabNode node) {
     return files(cluster().controlPlaneNodes(), node, address());
   }
 
@@ -101,13 +102,13 @@ final class KubeadmDocument extends Competitor {
   }
 
   @Override
-  List<String> processes() {
+  protected List<String> processes() {
     return List.of("^haproxy", "^keepalived");
   }
 
   /** keepalived moves the address back some seconds after a node has returned. */
   @Override
-  int steadyLooks() {
+  protected int steadyLooks() {
     return 5;
   }
 

@@ -5,6 +5,7 @@ import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.peers.KubeVip;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -70,8 +71,10 @@ public enum MeasuredSystem {
           new MainstayInstallation(cluster, cluster.virtualIp(0), KubeVip.Lease.TUNED.spec());
       case MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 -> new MainstayInstallation(cluster, "Balanced");
       case MAINSTAY_BGP -> new BgpInstallation(cluster);
-      case KUBE_VIP_DEFAULT -> new KubeVip(cluster, cluster.virtualIp(1), KubeVip.Lease.DEFAULT);
-      case KUBE_VIP_TUNED -> new KubeVip(cluster, cluster.virtualIp(2), KubeVip.Lease.TUNED);
+      case KUBE_VIP_DEFAULT ->
+          new KubeVipInstallation(cluster, cluster.virtualIp(1), KubeVip.Lease.DEFAULT);
+      case KUBE_VIP_TUNED ->
+          new KubeVipInstallation(cluster, cluster.virtualIp(2), KubeVip.Lease.TUNED);
       case KUBEADM_DOCUMENT -> new KubeadmDocument(cluster, cluster.virtualIp(3));
     };
   }
@@ -83,8 +86,8 @@ public enum MeasuredSystem {
           "spec.failover.profile " + profile + ", everything else by default";
       case MAINSTAY_KUBE_VIP -> "spec.provider KubeVip, lease 5/3/1 s";
       case MAINSTAY_BGP -> BgpInstallation.CONFIGURATION;
-      case KUBE_VIP_DEFAULT -> KubeVip.configuration(KubeVip.Lease.DEFAULT);
-      case KUBE_VIP_TUNED -> KubeVip.configuration(KubeVip.Lease.TUNED);
+      case KUBE_VIP_DEFAULT -> KubeVipInstallation.configuration(KubeVip.Lease.DEFAULT);
+      case KUBE_VIP_TUNED -> KubeVipInstallation.configuration(KubeVip.Lease.TUNED);
       case KUBEADM_DOCUMENT -> KubeadmDocument.configuration();
     };
   }

@@ -15,6 +15,7 @@ import dev.mainstay.e2e.bench.result.Throughput.Watches;
 import dev.mainstay.e2e.bench.result.ThroughputSection;
 import dev.mainstay.e2e.bench.system.MainstayInstallation;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.HeldWatches;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;

@@ -1,4 +1,4 @@
-package dev.mainstay.e2e.bench;
+package dev.mainstay.e2e.clients;
 
 import dev.mainstay.e2e.lab.HeldConnection;
 import dev.mainstay.e2e.lab.KubeadmCluster;

@@ -1,10 +1,10 @@
 package dev.mainstay.e2e.bench.services;
 
-import dev.mainstay.e2e.bench.system.KubeVip;
 import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.peers.KubeVip;
 import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.mainstay.e2e.bench.system;
+package dev.mainstay.e2e.peers;
 
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What both competitors have in common: static pods on every node, and no status to read. */
-abstract class Competitor implements Installation {
+/** A product that holds an address with static pods on every control-plane node. */
+public abstract class StaticPodPeer {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration LOOK = Duration.ofSeconds(2);
 
@@ -20,30 +20,28 @@ abstract class Competitor implements Installation {
   /**
    * @param address a free address in the nodes' subnet that the API servers' certificate covers
    */
-  Competitor(KubeadmCluster cluster, String address) {
+  protected StaticPodPeer(KubeadmCluster cluster, String address) {
     this.cluster = cluster;
     this.address = address;
   }
 
   /** Files of a node by path. Files in the manifests folder are static pods. */
-  abstract Map<String, String> files(LabNode node);
+  protected abstract Map<String, String> files(LabNode node);
 
   /** One {@code pgrep -f} pattern for each kind of process that must run on every node. */
-  abstract List<String> processes();
+  protected abstract List<String> processes();
 
   /** The holder must be the same this many times in a row before the next run begins. */
-  abstract int steadyLooks();
+  protected abstract int steadyLooks();
 
-  KubeadmCluster cluster() {
+  protected KubeadmCluster cluster() {
     return cluster;
   }
 
-  @Override
   public String address() {
     return address;
   }
 
-  @Override
   public void install() {
     for (LabNode node : cluster.controlPlaneNodes()) {
       files(node)
@@ -58,7 +56,6 @@ abstract class Competitor implements Installation {
     awaitWhole(LIMIT);
   }
 
-  @Override
   public void remove() {
     for (LabNode node : cluster.controlPlaneNodes()) {
       files(node).keySet().forEach(path -> cluster.exec(node, "rm", "-f", path));
@@ -74,7 +71,6 @@ abstract class Competitor implements Installation {
     }
   }
 
-  @Override
   public void awaitWhole(Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
     Optional<LabNode> before = Optional.empty();
@@ -105,7 +101,6 @@ abstract class Competitor implements Installation {
     return cluster.exec(node, "curl", "-skf", "-m", "2", "-o", "/dev/null", url).exitCode() == 0;
   }
 
-  @Override
   public LabNode holder() {
     return kernelHolder()
         .orElseThrow(() -> new LabException("not exactly one node has " + address));
@@ -114,20 +109,5 @@ abstract class Competitor implements Installation {
   private Optional<LabNode> kernelHolder() {
     List<String> holders = cluster.kernelHolders(address, cluster.controlPlaneNodes());
     return holders.size() == 1 ? Optional.of(cluster.node(holders.getFirst())) : Optional.empty();
-  }
-
-  /** {@link #awaitWhole} asks the nodes themselves. */
-  @Override
-  public Duration statusAge() {
-    return Duration.ZERO;
-  }
-
-  /**
-   * Longer than every timer of the competitors. For example, a lease of 15 s may end after the API
-   * server is back.
-   */
-  @Override
-  public Duration quiet() {
-    return Duration.ofSeconds(20);
   }
 }
