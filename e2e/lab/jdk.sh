@@ -5,7 +5,7 @@ shopt -s nullglob
 
 on_path=$(command -v javac || true)
 candidates=("${JAVA_HOME:-}")
-[[ -z $on_path ]] || candidates+=("$(dirname "$(dirname "$(readlink -f "$on_path")")")")
+[[ -z $on_path ]] || candidates+=("$(dirname "$(dirname "$(readlink -f "$on_path" 2>/dev/null)")")")
 candidates+=(/usr/lib/jvm/* /opt/*jdk* /opt/*java* "${HOME:-/root}"/.sdkman/candidates/java/*)
 
 for home in "${candidates[@]}"; do

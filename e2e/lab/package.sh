@@ -6,7 +6,7 @@ set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 # shellcheck source=/dev/null
-. "$ROOT/operator/images/portable.sh"
+. "$ROOT/operator/images/platform.sh"
 
 # with_jars COMMAND...: gives it the paths of all that the image takes from Maven.
 with_jars() {
@@ -28,7 +28,10 @@ jars() {
 }
 
 image() {
-  step "build Mainstay's image" bash operator/images/build.sh
+  local name
+  name=$(local_image)
+  step "build Mainstay's image" bash operator/images/build.sh "$name"
+  say "image $name: built for $(platform_of "$name")"
 }
 
 cd "$ROOT"

@@ -49,7 +49,9 @@ ARG AGENT_OPTIONS="\
 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AsyncDeflationInterval=5000 \
 -XX:-UsePerfData -Xlog:aot=off"
 
-FROM debian:trixie-slim AS runtime
+ARG BASE=debian:trixie-slim
+
+FROM $BASE AS runtime
 # Only for a Debian mirror that speaks HTTPS behind a TLS-inspecting proxy; it stays in this stage.
 COPY ca-certificates.crt /tmp/ca-certificates.crt
 # Slim images have no manual pages' folder, and the package's links into it fail without one.
@@ -82,6 +84,9 @@ RUN for name in mainstay-check mainstay-renew; do \
 # made here and not by Maven. AppCDS stores no linked classes, and a run that ends early loads a quarter of them.
 # A native image would need reflection lists for Fabric8 and Jackson.
 FROM runtime AS training
+RUN read -r _ version </opt/java/debian-package && dpkg --compare-versions "$version" ge 25.0.5 || { \
+      echo "JDK $version is older than 25.0.5, so its AOT cache can crash on another CPU." \
+        "Fetch Debian's current one with: make images NO_CACHE=1" >&2; exit 1; }
 COPY lib /app/lib
 COPY mainstay-operator.jar mainstay-agent.jar /app/
 COPY training /training
@@ -104,7 +109,7 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay
       /opt/java/bin/java -cp /app/mainstay-agent.jar dev.mainstay.operator.agent.runtime.AgentMain \
  && echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-agent.jar" >/app/agent.options
 
-FROM debian:trixie-slim AS packages
+FROM $BASE AS packages
 COPY ca-certificates.crt /tmp/ca-certificates.crt
 # keepalived can be asked by SNMP, and that brings 49 MB of Perl. It runs without.
 RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \

@@ -2,25 +2,23 @@
 # Builds the image of all containers from this checkout and the jars that Maven has built.
 #
 #   build.sh [IMAGE]      default mainstay/mainstay:dev
+#
+# PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 installs Debian's packages anew.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=/dev/null
+source "$here/platform.sh"
 # shellcheck source=operator/images/image.sh
 source "$here/image.sh"
 
 target=$here/../controller/target/unchecked
-image=${1:-mainstay/mainstay:dev}
+image=${1:-$(local_image)}
 jar_in() { find "$1" -maxdepth 1 -name 'mainstay-*.jar' ! -name '*-sources.jar' 2>/dev/null | LC_ALL=C sort | tail -n 1 || true; }
 jar=$(jar_in "$target") agent=$(jar_in "$here/../agent/target/unchecked") backup=$(jar_in "$here/../backup/target/unchecked")
 if [[ -z $jar || -z $agent || -z $backup || ! -d $target/lib ]]; then
   echo "$image not built: a jar is missing. Run: bash e2e/lab/package.sh jars" >&2
   exit 1
-fi
-if ! docker image inspect "$base_image" >/dev/null 2>&1; then
-  docker pull -q "$base_image" >/dev/null || {
-    echo "$base_image is neither here nor can it be pulled; make it with debootstrap first" >&2
-    exit 1
-  }
 fi
 staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT

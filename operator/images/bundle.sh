@@ -3,16 +3,21 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+# shellcheck source=/dev/null
+. operator/images/platform.sh
+image=${2:-$(local_image)}
 file=${1:-operator/target/mainstay-image.tar}
 mkdir -p "$(dirname "$file")"
-docker save -o "$file" "${2:-mainstay/mainstay:dev}" || {
-  echo "The image cannot be saved. If it is missing, run: make images" >&2
+docker save -o "$file" "$image" || {
+  echo "The image cannot be saved. If it is missing, run: make images${PLATFORM:+ PLATFORM=$PLATFORM}" >&2
   exit 1
 }
 
+tag=${image##*:} options=""
+[[ $tag == dev ]] || options=" --set-string operator.image.tag=$tag --set-string dataplane.image.tag=$tag"
 cat <<TEXT
-$file has the image ($(du -h "$file" | cut -f1)). On each control-plane node:
+$file has the image for $(platform_of "$image") ($(du -h "$file" | cut -f1)). On each control-plane node:
   ctr -n k8s.io images import $(basename "$file")
-Then install the chart with its default image:
-  helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace
+Then install the chart:
+  helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace$options
 TEXT

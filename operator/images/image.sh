@@ -1,9 +1,8 @@
-# Builds one image from one folder; sourced by the build.sh scripts.
+# Builds one image from one folder; sourced by build.sh, after platform.sh.
 # An image whose build context has not changed is kept: its label holds the context's SHA-256.
 # Works with the builder of Docker 20.10; the host's CA bundle and proxy settings are handed in.
 
 context_label=dev.mainstay.context-sha256
-base_image=debian:trixie-slim
 
 ca_bundle() {
   local file
@@ -17,37 +16,37 @@ ca_bundle() {
   return 1
 }
 
-proxy_args() {
-  local name
-  for name in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
-    if [[ -n ${!name:-} ]]; then
-      printf '%s\n' --build-arg "$name=${!name}"
-    fi
-  done
-}
-
-# build IMAGE DIRECTORY: the directory is the context, plus the CA bundle (not part of the hash:
-# it changes nothing in the image).
+# build IMAGE DIRECTORY: the directory is the context. It gets the CA bundle, which is not part of the hash,
+# because it changes nothing in the image.
 build() {
-  local image=$1 directory=$2 hash old context started=$SECONDS
-  hash=$( (tar --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner -C "$directory" -c .
-    docker image inspect -f '{{.Id}}' "$base_image") | sha256sum | cut -d' ' -f1)
+  local image=$1 context=$2 base hash old name built args started=$SECONDS
+  base=$(provide_base)
+  hash=$( (cd "$context" && sha256_of_files . && echo "$base" && docker image inspect -f '{{.Id}}' "$base") | sha256)
   old=$(docker image inspect -f "{{index .Config.Labels \"$context_label\"}}" "$image" 2>/dev/null || true)
-  if [[ $old == "$hash" ]]; then
-    echo "$image is up to date"
+  if [[ $old == "$hash" && -z ${NO_CACHE:-} ]]; then
+    echo "$image for $(platform_of "$image") is up to date"
     return
   fi
-  context=$(mktemp -d)
-  cp -a "$directory/." "$context/"
   cp "$(ca_bundle)" "$context/ca-certificates.crt"
-  local args=()
-  mapfile -t args < <(proxy_args)
-  if ! docker build -q --label "$context_label=$hash" "${args[@]}" -t "$image" "$context" >"$context.log" 2>&1; then
-    tail -n 40 "$context.log" >&2
-    rm -rf "$context" "$context.log"
+  # The image keeps these modes, and its programs do not run as the files' owner.
+  chmod -R a+rX,go-w "$context"
+  args=(--label "$context_label=$hash" --build-arg "BASE=$base" ${NO_CACHE:+--no-cache})
+  for name in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
+    [[ -z ${!name:-} ]] || args+=(--build-arg "$name")
+  done
+  [[ -z $platform ]] || args+=(--platform "$platform")
+  # The old builder gives an image "FROM scratch" the architecture of the engine.
+  if platform_is_foreign; then export DOCKER_BUILDKIT=1; fi
+  # Not with -q: BuildKit would then hide the output of a step that fails.
+  if ! docker build --force-rm "${args[@]}" -t "$image" "$context" >&2; then
     echo "$image: build failed" >&2
     return 1
   fi
-  rm -rf "$context" "$context.log"
-  echo "$image built in $((SECONDS - started)) s"
+  built=$(platform_of "$image")
+  if [[ $built != "${platform:-$built}" ]]; then
+    docker rmi "$image" >/dev/null
+    echo "Docker has built $image for $built and not for $platform. Build it on a machine of that architecture." >&2
+    return 1
+  fi
+  echo "$image built for $built in $((SECONDS - started)) s"
 }

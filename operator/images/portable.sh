@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Replaces the GNU programs that macOS lacks. Sourced by the scripts that build images; works with bash 3.2.
+# Hides what differs between Linux and macOS. Sourced by the scripts that build images; works with bash 3.2.
 
 # limit SECONDS COMMAND...: runs a program, and ends it after that time. The status is then 124, or 137 if it had
 # to be killed.
@@ -36,4 +36,10 @@ sha256() { "${sha256_program[@]}" | cut -c1-64; }
 # sha256_of_files PATH...: one SHA-256 of the names, contents and execute bits of all files there.
 sha256_of_files() {
   { find "$@" -type f -exec "${sha256_program[@]}" {} + && find "$@" -type f -perm -100; } | LC_ALL=C sort | sha256
+}
+
+# Prints where the docker command finds its engine. Docker Desktop and rootless engines set a context for that.
+docker_address() {
+  local address=${DOCKER_HOST:-$(docker context inspect -f '{{.Endpoints.docker.Host}}' 2>/dev/null || true)}
+  echo "${address:-unix:///var/run/docker.sock}"
 }

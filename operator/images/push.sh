@@ -1,9 +1,16 @@
 #!/usr/bin/env bash
-# push.sh REGISTRY [TAG]: pushes the image, for example to registry.example.com/mainstay, and prints the
-# command that installs it. The default tag is the commit of this checkout.
+# push.sh [--check] REGISTRY [TAG]: pushes the image, for example to registry.example.com/mainstay, and prints the
+# command that installs it. The default tag is the commit of this checkout. --check only checks the arguments.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
+# shellcheck source=/dev/null
+. ./platform.sh
+only_check=false
+if [[ ${1:-} == --check ]]; then
+  only_check=true
+  shift
+fi
 registry=${1:-}
 registry=${registry%/}
 if [[ -z $registry ]]; then
@@ -11,16 +18,26 @@ if [[ -z $registry ]]; then
   exit 2
 fi
 tag=${2:-$(git describe --always --dirty 2>/dev/null || echo dev)}
+name='^([A-Za-z0-9][A-Za-z0-9._-]*|\[[0-9A-Fa-f:]+\])(:[0-9]+)?(/[[:lower:]0-9._-]+)+:[A-Za-z0-9_][A-Za-z0-9._-]*$'
+if ! [[ $registry/mainstay:$tag =~ $name ]]; then
+  echo "\"$registry/mainstay:$tag\" is no name of an image. REGISTRY has no https:// and no capitals in its path;" \
+    "TAG has letters, digits and ._- only. Example: make push REGISTRY=registry.example.com/mainstay TAG=1" >&2
+  exit 2
+fi
+check_platform
+if $only_check; then exit 0; fi
 
-if ! docker image inspect mainstay/mainstay:dev >/dev/null 2>&1; then
-  echo "There is no image mainstay/mainstay:dev yet. Run: make images" >&2
+image=$(local_image)
+if ! built=$(platform_of "$image"); then
+  echo "There is no image $image yet. Run: make images${PLATFORM:+ PLATFORM=$PLATFORM}" >&2
   exit 1
 fi
-docker tag mainstay/mainstay:dev "$registry/mainstay:$tag"
+docker tag "$image" "$registry/mainstay:$tag"
 docker push "$registry/mainstay:$tag"
 
 cat <<TEXT
 
+Pushed $registry/mainstay:$tag for $built. PLATFORM chooses linux/amd64 or linux/arm64.
 Install it, or upgrade to it, with:
   helm upgrade --install mainstay helm/mainstay --namespace mainstay-system --create-namespace --reset-then-reuse-values \\
     --set operator.image.repository=$registry/mainstay --set-string operator.image.tag=$tag \\

@@ -3,6 +3,8 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+# shellcheck source=/dev/null
+. operator/images/platform.sh
 version=${1:-} registry=${2:-}
 registry=${registry%/}
 if [[ ! $version =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?$ || -z $registry ]]; then
@@ -17,7 +19,8 @@ fi
 image=$registry/mainstay:$version
 path=$(sed -E 's#^([^/]*[.:][^/]*|localhost)/##' <<<"$image") # what global.imageRegistry keeps
 make --no-print-directory images
-arch=$(docker image inspect -f '{{.Architecture}}' mainstay/mainstay:dev)
+built=$(local_image)
+arch=$(docker image inspect -f '{{.Architecture}}' "$built")
 
 rm -rf dist
 mkdir dist
@@ -25,13 +28,13 @@ staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT
 
 echo "image"
-docker tag mainstay/mainstay:dev "$image"
+docker tag "$built" "$image"
 bash operator/images/bundle.sh "$staged/image.tar" "$image" >/dev/null
 gzip -1 <"$staged/image.tar" >"dist/mainstay-$version-image-$arch.tar.gz"
-docker run --rm --entrypoint dpkg-query mainstay/mainstay:dev -W -f '${Package} ${Version}\n' \
+docker run --rm --entrypoint dpkg-query "$built" -W -f '${Package} ${Version}\n' \
   >"dist/mainstay-$version-debian-packages-$arch.txt"
 # The Java runtime is a part of this package, made with jlink.
-docker run --rm --entrypoint cat mainstay/mainstay:dev /opt/java/debian-package \
+docker run --rm --entrypoint cat "$built" /opt/java/debian-package \
   >>"dist/mainstay-$version-debian-packages-$arch.txt"
 
 echo "chart"

@@ -2,7 +2,7 @@
 FROM debian:trixie-slim
 COPY ca-certificates.crt /tmp/host-ca.crt
 # Each certificate of the host in a file of its own: only then does Debian's hook give it to Java as well.
-RUN mkdir -p /usr/local/share/ca-certificates \
+RUN mkdir -p /usr/local/share/ca-certificates /usr/share/man/man1 \
     && awk '/BEGIN CERT/ {n++} n {print > sprintf("/usr/local/share/ca-certificates/host-%03d.crt", n)}' /tmp/host-ca.crt \
     && apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
