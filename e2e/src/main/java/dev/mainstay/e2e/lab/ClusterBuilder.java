@@ -24,7 +24,8 @@ public final class ClusterBuilder {
   private int controlPlaneNodes = 3;
   private int workers;
   private List<String> images = List.of();
-  private Subnet wanted = Subnet.parse("172.30.0.0/24");
+  private Subnet wanted =
+      Subnet.parse(System.getenv().getOrDefault("MAINSTAY_SUBNET", "172.30.0.0/24"));
   private Families families = Families.IPV4;
   private boolean readyForIpv6;
   private boolean keepRunning;

@@ -194,7 +194,7 @@ final class NodeContainers {
         .withNetworkMode(network)
         .withCapAdd(Capability.ALL)
         .withCapDrop(Capability.SYS_RESOURCE)
-        .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"))
+        .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined", "label=disable"))
         .withDeviceCgroupRules(List.of("a *:* rwm"))
         .withDevices(List.of(new Device("rwm", "/dev/kmsg", "/dev/kmsg")))
         .withCgroupnsMode("private")
