@@ -4,6 +4,7 @@ import dev.mainstay.e2e.lab.ClusterBuilder;
 import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Parallel;
 import java.time.Duration;
 import java.util.List;
 
@@ -48,16 +49,20 @@ public final class NewCluster {
     // Between the two commands, "kubeadm token create" may also print warnings.
     List<String> commands =
         guide.run(1).lines().filter(line -> line.startsWith("kubeadm join ")).toList();
-    for (LabNode node : cluster.nodes().subList(1, cluster.nodes().size())) {
-      String command = commands.get(node.controlPlane() ? 0 : 1);
-      if (node.controlPlane() && ipv6Only()) {
-        command += " --apiserver-advertise-address " + node.address();
-      }
-      cluster
-          .exec(node, JOIN_LIMIT, "bash", "-c", command)
-          .orThrow("kubeadm join on " + node.name());
-    }
-    cluster.nodes().forEach(cluster::awaitReady);
+    List<LabNode> workers = cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
+    // etcd accepts only one new member at a time.
+    Parallel.run(
+        () -> cluster.controlPlaneNodes().stream().skip(1).forEach(n -> join(n, commands.get(0))),
+        () -> Parallel.each(workers, n -> join(n, commands.get(1))));
+    Parallel.each(cluster.nodes(), cluster::awaitReady);
+  }
+
+  private void join(LabNode node, String command) {
+    String options =
+        node.controlPlane() && ipv6Only() ? " --apiserver-advertise-address " + node.address() : "";
+    cluster
+        .exec(node, JOIN_LIMIT, "bash", "-c", command + options)
+        .orThrow("kubeadm join on " + node.name());
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
+import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.services.Pools;
 import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.Services;
@@ -33,7 +34,8 @@ import java.util.List;
  */
 public final class DemoMain {
   private static final String NAME = "demo";
-  private static final String POOLS = "addressPools.enabled=true";
+  private static final String FEATURES = "addressPools.enabled=true,backup.enabled=true";
+  private static final Duration CALM_LIMIT = Duration.ofSeconds(10);
   private static final Duration LONG = Duration.ofMinutes(4);
 
   private final long start = System.nanoTime();
@@ -55,16 +57,20 @@ public final class DemoMain {
 
   private void run() {
     step("Starting four machines as containers");
-    NewCluster made = NewCluster.of(Mainstay.threeNodes(NAME).workers(1).keepRunning());
+    NewCluster made = NewCluster.of(KubeadmCluster.named(NAME).workers(1).keepRunning());
     KubeadmCluster cluster = made.cluster();
 
     step("Making a cluster behind %s, as docs/new-cluster.md says".formatted(cluster.virtualIp(0)));
-    made.create();
-    made.join();
+    Parallel.run(
+        () -> cluster.loadImages(Mainstay.IMAGES),
+        () -> {
+          made.create();
+          made.join();
+        });
     print(cluster.kubectl("get", "nodes").orThrow("get nodes"));
 
-    step("Installing Mainstay: helm install mainstay helm/mainstay --set " + POOLS);
-    Mainstay mainstay = Mainstay.install(cluster, POOLS);
+    step("Installing Mainstay: helm install mainstay helm/mainstay --set " + FEATURES);
+    Mainstay mainstay = Mainstay.install(cluster, FEATURES);
 
     step("Applying the two resources: kubectl apply -f helm/mainstay/samples/");
     print(mainstay.endpointSample());
@@ -72,19 +78,20 @@ public final class DemoMain {
     // The first node already has the address and keeps it.
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
-    step("Turning backups on, as docs/backup.md says");
-    new BackupGuide(mainstay).turnOn();
+    step("Giving a Service an address and turning backups on (docs/services.md, docs/backup.md)");
+    LabNode holder = mainstay.holder();
+    LabNode worker = cluster.node("worker-1");
+    Parallel.run(() -> serve(cluster, holder, worker), new BackupGuide(mainstay)::turnOn);
+    System.out.println();
     print(
         Conditions.find(mainstay.etcd().path("status"), "BackupRestorable")
             .path("message")
             .asText());
     mainstay.awaitSafe(LONG);
-    step("Both are ready: kubectl get cpep,etcdtopo");
+    step("Any node may fail now: kubectl get cpep,etcdtopo");
     print(mainstay.tables());
 
-    LabNode holder = mainstay.holder();
-    LabNode worker = cluster.node("worker-1");
-    ServiceProbe service = serve(cluster, holder, worker);
+    var service = new ServiceProbe(new Services(cluster).address("web"), 80);
 
     OutageReport seen;
     OutageReport served;
@@ -95,8 +102,9 @@ public final class DemoMain {
     String deaf;
     try (var clients =
             RealClients.on(cluster, worker, mainstay.virtualIp(), Mainstay.PORT, survivor);
-        OutageProbe probe = OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).start();
-        OutageProbe web = service.outages().start()) {
+        OutageProbe probe =
+            OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).calmLimit(CALM_LIMIT).start();
+        OutageProbe web = service.outages().calmLimit(CALM_LIMIT).start()) {
       Watch watch = clients.busyWatch(clients.connect(Route.HOST));
       long known = Failovers.total(mainstay.endpoint());
       step(
@@ -179,8 +187,7 @@ public final class DemoMain {
   }
 
   /** Creates a Service whose address is on {@code holder}, with a pod on both nodes. */
-  private ServiceProbe serve(KubeadmCluster cluster, LabNode holder, LabNode backup) {
-    step("Giving a Service an address, as docs/services.md says");
+  private static void serve(KubeadmCluster cluster, LabNode holder, LabNode backup) {
     var pools = new Pools(cluster);
     var pods = new WebPods(cluster);
     print(pools.applyFromGuide("A pool and a Service"));
@@ -192,7 +199,6 @@ public final class DemoMain {
     pools.awaitReady("lan", cluster.nodes().size());
     var _ = pools.awaitHolderWithBackup("lan", address);
     print(cluster.kubectl("get", "addresspool/lan", "service/web").orThrow("kubectl get"));
-    return new ServiceProbe(address, 80);
   }
 
   private static String ending(Ending ending) {

@@ -13,6 +13,10 @@ import java.util.function.Function;
 public final class Parallel {
   private Parallel() {}
 
+  public static void run(Runnable... actions) {
+    each(List.of(actions), Runnable::run);
+  }
+
   public static <T> void each(Collection<T> items, Consumer<T> action) {
     map(
         items,
