@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -48,13 +50,15 @@ public final class BackupGuide {
 
   private LabNode withChart() {
     LabNode node = cluster.liveControlPlaneNode();
+    Map<String, String> chart = new HashMap<>();
     try (Stream<Path> files = Files.walk(Checkout.root().resolve("helm/mainstay"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        cluster.write(node, "/" + Checkout.root().relativize(file), Files.readString(file));
+        chart.put("/" + Checkout.root().relativize(file), Files.readString(file));
       }
     } catch (IOException e) {
       throw new LabException("cannot read the chart", e);
     }
+    cluster.write(node, chart);
     return node;
   }
 

@@ -42,8 +42,8 @@ public final class Mainstay {
   /** Name of both resources in the samples. */
   private static final String MAIN = "main";
 
-  /** Time between two kubectl calls. Each call uses a core of a node for a tenth of a second. */
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  /** Time between two reads of a status. */
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
   private static final Duration DELETED = Duration.ofMinutes(5);
 
@@ -179,11 +179,8 @@ public final class Mainstay {
     return get("etcdtopologies", MAIN).json("get etcdtopologies " + MAIN);
   }
 
-  /**
-   * Reads by path, because then kubectl skips its discovery, which takes longer than the request.
-   */
   private ExecResult get(String plural, String name) {
-    return cluster.kubectl("get", "--raw", "/apis/mainstay.dev/v1alpha1/" + plural + "/" + name);
+    return cluster.read("/apis/mainstay.dev/v1alpha1/" + plural + "/" + name);
   }
 
   /** Sends a signal to both load balancers of an endpoint on each of these nodes. */

@@ -10,6 +10,7 @@ import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,11 +36,24 @@ class BadInputE2E {
 
   @AfterEach
   void clean() {
-    cluster.kubectl("delete", "cpep", "bad", "--ignore-not-found").orThrow("delete cpep");
-    cluster.kubectl("delete", "etcdtopo", "bad", "--ignore-not-found").orThrow("delete etcdtopo");
-    assertThat(cluster.kubectl("get", "ds", "-n", Mainstay.NAMESPACE, "-o", "name").stdout())
+    for (String kind : List.of("controlplaneendpoints", "etcdtopologies")) {
+      if (names("/apis/mainstay.dev/v1alpha1/" + kind).contains("bad")) {
+        cluster.kubectl("delete", kind, "bad", "--ignore-not-found").orThrow("delete " + kind);
+      }
+    }
+    assertThat(names("/apis/apps/v1/namespaces/" + Mainstay.NAMESPACE + "/daemonsets"))
         .as("nothing is rendered for bad input")
-        .doesNotContain("-bad-lb-");
+        .noneMatch(name -> name.contains("-bad-lb-"));
+  }
+
+  private List<String> names(String path) {
+    return cluster
+        .read(path)
+        .json("get " + path)
+        .path("items")
+        .valueStream()
+        .map(item -> item.at("/metadata/name").asText())
+        .toList();
   }
 
   @ParameterizedTest

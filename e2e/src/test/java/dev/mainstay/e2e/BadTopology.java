@@ -49,7 +49,7 @@ final class BadTopology {
   /** Whether the resource has this condition, with {@code text} in its message. */
   static boolean says(
       KubeadmCluster cluster, String type, String status, String reason, String text) {
-    ExecResult result = cluster.kubectl("get", "etcdtopo", "bad", "-o", "json");
+    ExecResult result = cluster.read("/apis/mainstay.dev/v1alpha1/etcdtopologies/bad");
     if (result.exitCode() != 0) {
       return false;
     }

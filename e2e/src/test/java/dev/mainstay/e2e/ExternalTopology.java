@@ -46,7 +46,7 @@ final class ExternalTopology implements AutoCloseable {
   /** Reads the current status from the API server. */
   JsonNode status() {
     return cluster
-        .kubectl("get", "--raw", "/apis/mainstay.dev/v1alpha1/etcdtopologies/" + name)
+        .read("/apis/mainstay.dev/v1alpha1/etcdtopologies/" + name)
         .json("get etcdtopologies " + name)
         .path("status");
   }

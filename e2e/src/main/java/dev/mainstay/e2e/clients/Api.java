@@ -7,8 +7,6 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -17,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,14 +37,7 @@ final class Api implements AutoCloseable {
 
   /** Connects as cluster-admin to the API server of one node, without the virtual IP. */
   static Api direct(KubeadmCluster cluster, LabNode node) {
-    String server = cluster.apiServer(node);
-    Config config = Config.fromKubeconfig(cluster.kubeconfig(server));
-    try {
-      var tls = SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config));
-      return new Api(HttpClient.newBuilder().sslContext(tls), server);
-    } catch (IOException | GeneralSecurityException e) {
-      throw new LabException("cannot use the kubeconfig of cluster " + cluster.name(), e);
-    }
+    return new Api(HttpClient.newBuilder().sslContext(cluster.adminTls()), cluster.apiServer(node));
   }
 
   /** Connects to a {@code kubectl proxy}. */

@@ -1,6 +1,8 @@
 package dev.mainstay.e2e.lab;
 
+import com.github.dockerjava.api.model.HostConfig;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -8,6 +10,9 @@ import java.util.Map;
 public final class Checks {
   private static final String IMAGE = "mainstay/lab-checks:dev";
   private static final String BROWSER = "mainstay/lab-browser:dev";
+
+  /** One container for each image, because its start takes longer than a check. */
+  private static final Map<String, String> CONTAINERS = new HashMap<>();
 
   private Checks() {}
 
@@ -58,14 +63,24 @@ public final class Checks {
         .orThrow("chromium");
   }
 
-  private static ExecResult run(String image, Map<String, String> files, String... command) {
-    String id = LabDocker.client().createContainerCmd(image).withCmd("sleep", "60").exec().getId();
-    try {
-      files.forEach((path, text) -> LabDocker.write(id, path, text));
-      LabDocker.client().startContainerCmd(id).exec();
-      return LabDocker.exec(id, Duration.ofSeconds(40), List.of(command));
-    } finally {
-      LabDocker.remove(id);
-    }
+  private static synchronized ExecResult run(
+      String image, Map<String, String> files, String... command) {
+    String id = CONTAINERS.computeIfAbsent(image, Checks::start);
+    LabDocker.write(id, files);
+    return LabDocker.exec(id, Duration.ofSeconds(40), List.of(command));
+  }
+
+  /** If this process is killed, the container removes itself later. */
+  private static String start(String image) {
+    String id =
+        LabDocker.client()
+            .createContainerCmd(image)
+            .withCmd("sleep", "12h")
+            .withHostConfig(HostConfig.newHostConfig().withAutoRemove(true))
+            .exec()
+            .getId();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> LabDocker.remove(id)));
+    LabDocker.client().startContainerCmd(id).exec();
+    return id;
   }
 }

@@ -1,12 +1,18 @@
 package dev.mainstay.e2e.lab;
 
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /**
  * A real kubeadm cluster with stacked etcd. Each node is a container, and all are on one bridge.
@@ -23,6 +29,7 @@ public final class KubeadmCluster {
   private final String name;
   private final NodeSetup setup;
   private final boolean kept;
+  private final ApiReader reader = new ApiReader(this);
   private volatile List<LabNode> nodes;
 
   KubeadmCluster(NodeSetup setup, boolean kept, List<LabNode> nodes) {
@@ -135,11 +142,31 @@ public final class KubeadmCluster {
     LabDocker.write(node.containerId(), path, content);
   }
 
+  /** Writes several text files, by their paths. */
+  public void write(LabNode node, Map<String, String> files) {
+    LabDocker.write(node.containerId(), files);
+  }
+
   /** Runs kubectl as cluster-admin on a control-plane node whose API server answers. */
   public ExecResult kubectl(String... args) {
     List<String> command = new ArrayList<>(List.of("kubectl"));
     command.addAll(List.of(args));
     return exec(liveControlPlaneNode(), command.toArray(String[]::new));
+  }
+
+  /** Like {@code kubectl get --raw}, and cheap enough for polling. */
+  public ExecResult read(String path) {
+    return reader.read(path);
+  }
+
+  /** Returns the certificates with which this process is cluster-admin. */
+  public SSLContext adminTls() {
+    Config config = Config.fromKubeconfig(kubeconfig(apiServer(nodes.getFirst())));
+    try {
+      return SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config));
+    } catch (IOException | GeneralSecurityException e) {
+      throw new LabException("cannot use the kubeconfig of cluster " + name, e);
+    }
   }
 
   /** Returns the names of the nodes whose kernel has this address. */

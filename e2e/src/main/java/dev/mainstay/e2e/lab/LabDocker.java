@@ -15,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -81,8 +82,18 @@ final class LabDocker {
 
   /** Writes a file with mode 0644 into a running or stopped container. */
   static void write(String containerId, String path, String content) {
-    byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-    Path archive = archive(path, bytes.length, new ByteArrayInputStream(bytes));
+    write(containerId, Map.of(path, content));
+  }
+
+  /** Writes several files, by their paths, with one request. */
+  static void write(String containerId, Map<String, String> files) {
+    List<Packed> packed = new ArrayList<>();
+    files.forEach(
+        (path, content) -> {
+          byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
+          packed.add(new Packed(path, bytes.length, new ByteArrayInputStream(bytes)));
+        });
+    Path archive = archive(packed);
     send(containerId, archive);
     delete(archive);
   }
@@ -100,21 +111,25 @@ final class LabDocker {
     }
   }
 
-  private static Path archive(String path, long size, InputStream content) {
+  private record Packed(String path, long size, InputStream content) {}
+
+  private static Path archive(List<Packed> files) {
     try {
       Path file = Files.createTempFile("mainstay-lab", ".tar");
       try (OutputStream out = Files.newOutputStream(file);
           var tar = new TarArchiveOutputStream(out)) {
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-        var entry = new TarArchiveEntry(path.substring(1));
-        entry.setSize(size);
-        tar.putArchiveEntry(entry);
-        content.transferTo(tar);
-        tar.closeArchiveEntry();
+        for (Packed packed : files) {
+          var entry = new TarArchiveEntry(packed.path().substring(1));
+          entry.setSize(packed.size());
+          tar.putArchiveEntry(entry);
+          packed.content().transferTo(tar);
+          tar.closeArchiveEntry();
+        }
       }
       return file;
     } catch (IOException e) {
-      throw new LabException("cannot pack " + path, e);
+      throw new LabException("cannot pack " + files.stream().map(Packed::path).toList(), e);
     }
   }
 
@@ -135,7 +150,7 @@ final class LabDocker {
       file = Files.createTempFile("mainstay-image", ".tar");
       Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
       try (InputStream saved = Files.newInputStream(file)) {
-        return archive(path, Files.size(file), saved);
+        return archive(List.of(new Packed(path, Files.size(file), saved)));
       }
     } catch (NotFoundException e) {
       throw new LabException(

@@ -25,7 +25,7 @@ record Events(KubeadmCluster cluster, String kind, String name) {
     String path =
         "/api/v1/events?fieldSelector=involvedObject.kind=%s,involvedObject.name=%s"
             .formatted(kind, name);
-    JsonNode list = cluster.kubectl("get", "--raw", path).json("get events");
+    JsonNode list = cluster.read(path).json("get events");
     return StreamSupport.stream(list.path("items").spliterator(), false)
         .map(event -> event.path("reason").asText() + ": " + event.path("message").asText())
         .toList();

@@ -100,7 +100,7 @@ public record Pools(KubeadmCluster cluster) {
   public AddressPool get(String name) {
     return Serialization.unmarshal(
         cluster
-            .kubectl("get", "--raw", "/apis/mainstay.dev/v1alpha1/addresspools/" + name)
+            .read("/apis/mainstay.dev/v1alpha1/addresspools/" + name)
             .orThrow("get addresspool " + name),
         AddressPool.class);
   }

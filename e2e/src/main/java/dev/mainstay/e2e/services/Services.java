@@ -49,7 +49,7 @@ public record Services(KubeadmCluster cluster, String namespace) {
 
   public JsonNode get(String name) {
     return cluster
-        .kubectl("get", "--raw", "/api/v1/namespaces/" + namespace + "/services/" + name)
+        .read("/api/v1/namespaces/" + namespace + "/services/" + name)
         .json("get service " + name);
   }
 

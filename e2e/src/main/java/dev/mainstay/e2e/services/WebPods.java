@@ -60,12 +60,7 @@ public record WebPods(KubeadmCluster cluster, String namespace, String app) {
         Pools.LIMIT,
         Pools.PAUSE,
         () ->
-            cluster
-                    .kubectl(
-                        "get",
-                        "--raw",
-                        "/api/v1/namespaces/" + namespace + "/serviceaccounts/default")
-                    .exitCode()
+            cluster.read("/api/v1/namespaces/" + namespace + "/serviceaccounts/default").exitCode()
                 == 0);
     cluster.apply(nodes.stream().map(this::manifest).collect(Collectors.joining()));
     nodes.forEach(this::awaitReady);
@@ -80,8 +75,7 @@ public record WebPods(KubeadmCluster cluster, String namespace, String app) {
             Pools.PAUSE,
             () ->
                 cluster
-                    .kubectl(
-                        "get", "--raw", "/api/v1/namespaces/" + namespace + "/pods/" + name(node))
+                    .read("/api/v1/namespaces/" + namespace + "/pods/" + name(node))
                     .json("get pod")
                     .path("status"),
             status -> Conditions.find(status, "Ready").path("status").asText().equals("True"));
