@@ -9,7 +9,6 @@ import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,32 +23,6 @@ class EtcdE2E {
   void whole() {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
-  }
-
-  @Test
-  void toleranceIsZeroWhileOneMemberIsDown() {
-    // Given
-    LabNode holder = mainstay.holder();
-    LabNode victim = cluster.others(holder).getFirst();
-    try {
-
-      // When
-      Instant killed = cluster.faults().killNode(victim);
-
-      // Then: we check both, because an old tolerance stays for one probe round after a recovery
-      mainstay.awaitEtcd(
-          "two of three take part, and none of them may fail",
-          LONG,
-          status ->
-              status.at("/quorum/participating").asInt() == 2
-                  && status.at("/quorum/faultToleranceNow").asText().equals("0"));
-      System.out.printf(
-          "tolerance 0 on the resource %d ms after the kill%n",
-          Duration.between(killed, Instant.now()).toMillis());
-    } finally {
-      cluster.faults().startNode(victim);
-    }
-    mainstay.awaitTolerance(1, LONG);
   }
 
   @Test

@@ -34,14 +34,24 @@ class LoadBalancerE2E {
   @Test
   void killedApiServerLosesOnlyOpenRequests() {
     assertOnlyOpenRequestsFail(
+        mainstay,
+        holder,
         "API server killed on the holder",
         () -> cluster.faults().killProcess(holder, "^kube-apiserver", "KILL"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"9441", "9442"})
-  void killedHaproxyLosesOnlyOpenRequests(String healthPort) {
+  /** {@link StoryE2E} kills the first one. */
+  @Test
+  void killedSecondHaproxyLosesOnlyOpenRequests() {
+    assertKilledHaproxyLosesOnlyOpenRequests(mainstay, "9442");
+  }
+
+  static void assertKilledHaproxyLosesOnlyOpenRequests(Mainstay mainstay, String healthPort) {
+    KubeadmCluster cluster = mainstay.cluster();
+    LabNode holder = mainstay.holder();
     assertOnlyOpenRequestsFail(
+        mainstay,
+        holder,
         "HAProxy " + healthPort + " killed on the holder",
         () ->
             cluster
@@ -68,7 +78,7 @@ class LoadBalancerE2E {
 
   private OutageReport replace(String component) {
     String before = pod(component);
-    try (OutageProbe probe = probe()) {
+    try (OutageProbe probe = probe(mainstay)) {
       cluster
           .kubectl("delete", "pod", "-n", Mainstay.NAMESPACE, "--wait=false", before)
           .orThrow("delete pod");
@@ -99,12 +109,13 @@ class LoadBalancerE2E {
    * the kernel has closed the port. A busy machine delays that as much as it delays the probe. The
    * address must stay on the holder.
    */
-  private void assertOnlyOpenRequestsFail(String what, Runnable fault) {
+  private static void assertOnlyOpenRequestsFail(
+      Mainstay mainstay, LabNode holder, String what, Runnable fault) {
     Instant struck;
     OutageReport seen;
 
     // When
-    try (OutageProbe probe = probe()) {
+    try (OutageProbe probe = probe(mainstay)) {
       fault.run();
       struck = Instant.now(); // the fault is certainly in place now
       probe.awaitQuiet(Duration.ofSeconds(4), LONG);
@@ -115,14 +126,14 @@ class LoadBalancerE2E {
     // Then
     Instant closed = struck.plusMillis(100 + seen.maxLatenessMillis());
     assertThat(seen.failures()).as(seen.summary()).noneMatch(a -> a.start().isAfter(closed));
-    assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(holder.name());
+    assertThat(mainstay.kernelHolders(mainstay.cluster().nodes())).containsExactly(holder.name());
   }
 
   /**
    * The time-out is five seconds, because a busy machine may need them. The address does not move,
    * so there are no lost SYNs that a shorter time-out would have to show.
    */
-  private OutageProbe probe() {
+  private static OutageProbe probe(Mainstay mainstay) {
     return OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT)
         .every(Duration.ofMillis(5))
         .patient()

@@ -4,22 +4,20 @@ import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
-import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A planned move of the address. No new connection may fail. */
+/**
+ * A planned move of the address. No new connection may fail. {@link StoryE2E} has the move by
+ * request.
+ */
 @RequiresDocker
 class SwitchoverE2E {
   @Test
-  void movesAddressToRequestedNode() {
-    assertNoConnectionFails("switchover", SwitchoverE2E::moveByRequest);
-  }
-
-  @Test
   void movesAddressFromCordonedHolder() {
-    assertNoConnectionFails("cordon of the holder", SwitchoverE2E::moveByCordon);
+    assertNoConnectionFails(
+        SharedCluster.settled(), "cordon of the holder", SwitchoverE2E::moveByCordon);
   }
 
   /**
@@ -28,8 +26,9 @@ class SwitchoverE2E {
    *
    * @param move moves the address and returns the entry on the resource
    */
-  private static void assertNoConnectionFails(String what, Function<Scene, Failover> move) {
-    try (Scene scene = Scene.underLoad()) {
+  static void assertNoConnectionFails(
+      Mainstay mainstay, String what, Function<Scene, Failover> move) {
+    try (Scene scene = Scene.underLoad(mainstay)) {
       Failover told = move.apply(scene);
       System.out.printf(
           "on the resource: %s, %d ms, %s to %s, %s%n",
@@ -38,17 +37,6 @@ class SwitchoverE2E {
       assertThat(told.from()).isEqualTo(scene.holder().name());
       assertThat(scene.lostForNoReason(scene.whole(what))).isEmpty();
     }
-  }
-
-  private static Failover moveByRequest(Scene scene) {
-    LabNode target = scene.others().getFirst();
-    long known = Failovers.total(scene.mainstay().endpoint());
-    scene.mainstay().requestSwitchover(target);
-    Failover told = scene.mainstay().awaitFailover(known, LONG);
-    scene.mainstay().withdrawSwitchover();
-    assertThat(told.to()).isEqualTo(target.name());
-    assertThat(told.cause()).isEqualTo("Requested");
-    return told;
   }
 
   private static Failover moveByCordon(Scene scene) {

@@ -11,28 +11,18 @@ import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
-import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** All data of etcd are lost, and {@code docs/backup.md} brings the cluster back. */
-@RequiresDocker
-class BackupE2E {
-  /** Later tests should not depend on a cluster that was restored. */
-  @AfterEach
-  void removeCluster() {
-    SharedCluster.remove();
-  }
+final class RestoreSteps {
+  private RestoreSteps() {}
 
-  @Test
-  void provenBackupBringsTheClusterBack() {
+  /** Backups must be turned on. */
+  static void assertBackupBringsTheClusterBack(Mainstay mainstay) {
     // Given
-    Mainstay mainstay = SharedCluster.settled();
     KubeadmCluster cluster = mainstay.cluster();
     var backups = new BackupGuide(mainstay);
-    backups.turnOn();
     LabNode client = cluster.nodes().getLast();
     try (var clients =
         RealClients.on(cluster, client, mainstay.virtualIp(), Mainstay.PORT, client)) {
@@ -53,11 +43,7 @@ class BackupE2E {
       // Then
       String maps = awaitConfigMapsOnVirtualIp(mainstay, node);
       assertThat(maps).contains("configmap/before-backup").doesNotContain("after-backup");
-      assertThat(
-              revision(
-                  cluster
-                      .kubectl("get", "--raw", "/api/v1/namespaces/default/configmaps")
-                      .json("list")))
+      assertThat(revision(cluster.read("/api/v1/namespaces/default/configmaps").json("list")))
           .isGreaterThan(later);
       backups.rejoin(node);
       clients.faultBegan();

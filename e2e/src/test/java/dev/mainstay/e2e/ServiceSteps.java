@@ -1,0 +1,97 @@
+package dev.mainstay.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.ServiceProbe;
+import dev.mainstay.e2e.services.Services;
+import dev.mainstay.e2e.services.WebPods;
+import java.time.Duration;
+import java.util.List;
+
+/** The first example of {@code docs/services.md} works, and survives the loss of its node. */
+final class ServiceSteps {
+  private static final String POOL = "lan";
+  private static final String WEB = "web";
+  private static final int SSH = 22;
+  private static final int KUBELET = 10250;
+  private static final Duration LOOK = Duration.ofMillis(500);
+
+  private final KubeadmCluster cluster;
+  private final Pools pools;
+  private final Services services;
+  private final WebPods pods;
+  private final String address;
+
+  /** Creates the pool and the Service, which has no pod yet. */
+  ServiceSteps(KubeadmCluster cluster) {
+    this.cluster = cluster;
+    pools = new Pools(cluster);
+    services = new Services(cluster);
+    pods = new WebPods(cluster);
+    var _ = pools.applyFromGuide("A pool and a Service");
+    address = services.awaitAddress(WEB);
+  }
+
+  ServiceProbe client() {
+    return new ServiceProbe(address, 80);
+  }
+
+  /** The address goes to the node with the first pod, and stays there. */
+  void startPods(LabNode holder, LabNode backup) {
+    pods.startOn(List.of(holder));
+    pools.awaitHolder(POOL, address, holder);
+    pods.startOn(List.of(backup));
+    assertRestsOn(holder);
+  }
+
+  /** Asserts that the pool is ready on all nodes, and that only this one has the address. */
+  void assertRestsOn(LabNode node) {
+    pools.awaitReady(POOL, 3);
+    assertThat(pools.awaitHolderWithBackup(POOL, address)).isEqualTo(node);
+    assertThat(cluster.kernelHolders(address, cluster.nodes())).containsExactly(node.name());
+  }
+
+  void assertMoved(LabNode dead, LabNode backup) {
+    assertThat(client().awaitAnswer()).isEqualTo(backup.name());
+    assertThat(cluster.kernelHolders(address, cluster.others(dead))).containsExactly(backup.name());
+    pools.awaitHolder(POOL, address, backup);
+    services.awaitEvent(WEB, "Failover", backup.name());
+  }
+
+  void delete() {
+    services.delete(WEB);
+    pools.delete(POOL);
+    pods.delete();
+  }
+
+  void assertNothingIsLeft() {
+    pools.awaitGone(POOL);
+    assertThat(cluster.kernelHolders(address, cluster.nodes())).isEmpty();
+    assertThat(cluster.nodes()).map(pools::portFilters).containsOnly("");
+  }
+
+  void assertOnlyTheServiceAnswers(LabNode holder) {
+    assertThat(client().awaitAnswer()).isEqualTo(holder.name());
+    // The lab's nodes have no SSH server.
+    String listen =
+        "setsid timeout 120 socat TCP4-LISTEN:%d,fork,reuseaddr /dev/null >/dev/null 2>&1 </dev/null &"
+            .formatted(SSH);
+    cluster.exec(holder, "sh", "-c", listen).orThrow("socat");
+    int nodePort = services.get(WEB).at("/spec/ports/0/nodePort").asInt();
+    for (int port : List.of(SSH, KUBELET, Mainstay.PORT, nodePort)) {
+      Waiting.until(
+          holder.name() + " answers on port " + port + " of its own address",
+          Duration.ofSeconds(30),
+          LOOK,
+          new ServiceProbe(holder.address(), port)::connects);
+      assertThat(new ServiceProbe(address, port).connects())
+          .as("port %d of %s", port, address)
+          .isFalse();
+    }
+    assertThat(pools.portFilters(holder)).contains(address);
+  }
+}
