@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class SealerTest {
   }
 
   @Test
+  @Tag("daemons")
   void everyRecipientOpensTheFilesWithAgeAndTar() throws Exception {
     // Given
     var first = node.newKey("first");
@@ -64,6 +66,7 @@ class SealerTest {
   /** The first archive ends exactly with a chunk of age, and the second has over 256 chunks. */
   @ParameterizedTest
   @ValueSource(ints = {320_000, 17_000_000})
+  @Tag("daemons")
   void ageOpensArchivesAtTheLimitsOfItsChunks(int bytes) throws Exception {
     // Given
     node.secret("recipients", node.newKey("key"));
@@ -112,6 +115,7 @@ class SealerTest {
   }
 
   @Test
+  @Tag("daemons")
   void digestsChangeWithTheRecipients() throws Exception {
     // Given
     node.seal(NodeFixture.ORDER, backup, NOW);

@@ -3,11 +3,10 @@ package dev.mainstay.operator.backup.offsite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.mainstay.operator.backup.FreePorts;
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ final class Versitygw implements AutoCloseable {
       throws IOException {
     var program = LabPrograms.path("versitygw").toString();
     data = Files.createDirectories(folder.resolve("data"));
-    int port = freePort();
+    int port = FreePorts.next(address);
     endpoint = scheme + "://" + address.withPort(port);
     var command = new ArrayList<>(List.of(program, "--port", address.withPort(port)));
     command.addAll(List.of("--access", NodeFixture.ACCESS_KEY, "--secret", NodeFixture.SECRET_KEY));
@@ -84,12 +83,6 @@ final class Versitygw implements AutoCloseable {
     Files.writeString(folder.resolve("tls.key"), pem("PRIVATE KEY", key.getEncoded()));
     return Files.writeString(
         folder.resolve("tls.crt"), pem("CERTIFICATE", keys.getCertificate("tls").getEncoded()));
-  }
-
-  static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.KeyManagerFactory;
@@ -37,6 +38,10 @@ final class Cluster implements AutoCloseable {
       cp ca.crt healthcheck-client.crt
       openssl pkcs12 -export -in ca.crt -inkey healthcheck-client.key -passout pass:test -out api.p12
       """;
+
+  /** Starts at random, because another build may run on this machine. */
+  private static final AtomicInteger NETWORKS =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(256, 250 * 256));
 
   private final List<Node> nodes = new ArrayList<>();
   private final Map<Node, FakeKubelet> kubelets = new HashMap<>();
@@ -63,8 +68,8 @@ final class Cluster implements AutoCloseable {
   }
 
   static Cluster of(Path folder, int size, String prefix) throws Exception {
-    var random = ThreadLocalRandom.current();
-    var network = prefix + "127." + random.nextInt(1, 255) + "." + random.nextInt(256) + ".";
+    int number = NETWORKS.getAndIncrement();
+    var network = prefix + "127." + number / 256 + "." + number % 256 + ".";
     return new Cluster(folder, IntStream.rangeClosed(1, size).mapToObj(i -> network + i).toList());
   }
 

@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.restore;
 import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.backup.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ record Node(String name, String address, Path root) {
           - --cert-file=PKI/healthcheck-client.crt
           - --client-cert-auth=true
           - --data-dir=MOUNT
+          - --election-timeout=500
+          - --heartbeat-interval=50
           - --initial-advertise-peer-urls=PEER_URL
           - --initial-cluster=MEMBERS
           - --key-file=PKI/healthcheck-client.key
@@ -113,7 +116,7 @@ record Node(String name, String address, Path root) {
 
     var bin = Files.createDirectories(backups().resolve("bin"));
     for (var tool : List.of("etcdctl", "etcdutl")) {
-      writeProgram(bin.resolve(tool), "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
+      Scripts.write(bin.resolve(tool), "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
     }
     try (var script = Node.class.getResourceAsStream("/dev/mainstay/operator/backup/restore.sh")) {
       Files.copy(script, backups().resolve("restore"));
@@ -127,13 +130,7 @@ record Node(String name, String address, Path root) {
 
   /** Replaces a program for the script. */
   void shim(String program, String text) throws IOException {
-    writeProgram(Files.createDirectories(root.resolve("shims")).resolve(program), text);
-  }
-
-  private static void writeProgram(Path file, String text) throws IOException {
-    if (!Files.writeString(file, text).toFile().setExecutable(true)) {
-      throw new IOException("cannot make " + file + " executable");
-    }
+    Scripts.write(Files.createDirectories(root.resolve("shims")).resolve(program), text);
   }
 
   Result restore(String... arguments) throws Exception {

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.backup.Scripts;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,8 +53,7 @@ final class FakeNode {
   }
 
   void script(String name, String commands) throws IOException {
-    var file = Files.writeString(programs.resolve(name), "#!/bin/sh\nset -e\n" + commands + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    Scripts.write(programs.resolve(name), "#!/bin/sh\nset -e\n" + commands + "\n");
   }
 
   /** Runs a pod. The next one runs 15 minutes later. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.mainstay.operator.backup.FreePorts;
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.etcd.Etcdctl;
 import dev.mainstay.operator.backup.etcd.KeyText;
@@ -12,7 +13,6 @@ import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,13 +35,9 @@ final class LiveEtcd implements AutoCloseable {
     var etcd = LabPrograms.path("etcd");
     programs =
         new Programs(LabPrograms.path("etcdctl").getParent(), Files.createDirectories(folder));
-    var sockets = new ArrayList<ServerSocket>();
     for (int i = 0; i < size; i++) {
-      urls.add(reserveUrl(address, sockets));
-      peers.add(new BackupOrder.Peer("m" + i, reserveUrl(address, sockets)));
-    }
-    for (var socket : sockets) {
-      socket.close();
+      urls.add(freeUrl(address));
+      peers.add(new BackupOrder.Peer("m" + i, freeUrl(address)));
     }
     for (int i = 0; i < size; i++) {
       var peer = peers.get(i);
@@ -111,9 +107,7 @@ final class LiveEtcd implements AutoCloseable {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
-  private static String reserveUrl(IpAddress address, List<ServerSocket> sockets)
-      throws IOException {
-    sockets.add(new ServerSocket(0, 1, address.inet()));
-    return "http://" + address.withPort(sockets.getLast().getLocalPort());
+  private static String freeUrl(IpAddress address) throws IOException {
+    return "http://" + address.withPort(FreePorts.next(address));
   }
 }

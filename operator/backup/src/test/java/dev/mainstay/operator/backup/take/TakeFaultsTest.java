@@ -16,10 +16,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each test begins with a proven backup, which must survive the fault. */
+@Tag("daemons")
+@Execution(ExecutionMode.CONCURRENT)
 class TakeFaultsTest {
   @TempDir Path folder;
   private FakeNode node;

@@ -23,9 +23,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Tag("daemons")
+@Execution(ExecutionMode.CONCURRENT)
 class TakeTest {
   private static final String FIRST = "etcd-20261227T091500Z-cp-1";
 
@@ -75,7 +80,7 @@ class TakeTest {
     assertThat(Stream.of(FIRST + ".db", FIRST + ".info", "cluster.info").map(this::mode))
         .containsOnly("rw-------");
     assertThat(node.scratch).isEmptyDirectory();
-    assertThat(ProcessHandle.current().descendants().filter(TakeTest::isThrowAway)).isEmpty();
+    assertThat(ProcessHandle.current().descendants().filter(this::isThrowAway)).isEmpty();
   }
 
   @Test
@@ -247,7 +252,14 @@ class TakeTest {
     }
   }
 
-  private static boolean isThrowAway(ProcessHandle process) {
-    return process.info().commandLine().orElse("").contains("--name=proof");
+  /** Other cases run at the same time, so only a server in this node's folder counts. */
+  private boolean isThrowAway(ProcessHandle process) {
+    try {
+      return process.info().commandLine().orElse("").contains("--name=proof")
+          && Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/cwd"))
+              .startsWith(folder.toRealPath());
+    } catch (IOException ended) {
+      return false;
+    }
   }
 }
