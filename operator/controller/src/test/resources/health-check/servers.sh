@@ -1,11 +1,6 @@
 #!/bin/bash
 # Functions for a load balancer in front of three fake API servers. They accept the token "valid".
 
-certificate() {
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=kubernetes.default.svc \
-    -keyout "/check/$1.crt.key" -out "/check/$1.crt" 2>/dev/null
-}
-
 # NUMBER KIND
 fake_server() {
   local certificate=cluster anonymous=401 known=200
@@ -94,8 +89,6 @@ disclosed() {
 
 mkdir -p /etc/mainstay/{ca,lb,health-check}
 for n in 1 2 3; do ip address add "192.0.2.1$n/32" dev lo; done
-certificate cluster
-certificate other
 cp /check/cluster.crt /etc/mainstay/ca/ca.crt
 cp /check/haproxy.cfg /etc/mainstay/lb/
 cp /check/lb-entrypoint.sh /usr/local/bin/

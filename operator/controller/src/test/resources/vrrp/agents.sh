@@ -12,7 +12,8 @@ agents() {
     on "$name" sh -c '
       while true; do keepalived-entrypoint.sh >>/run/mainstay/keepalived.log 2>&1; sleep 0.5; done' &
   done
-  sleep 1
+  await "grep -l 'no configuration of keepalived' /run/cp-?/keepalived.log | wc -l" 3
+  await "ip -all netns exec ss -Hltn sport 9441 | grep -c LISTEN" 3
 }
 
 # tell NODE...: as the operator does; the kubelet brings each node the texts of all
@@ -24,6 +25,13 @@ tell() {
       cp "/run/$name.new" "/run/cp-$i/vip/.new" && mv "/run/cp-$i/vip/.new" "/run/cp-$i/vip/$name.conf"
     done
   done
+}
+
+# states ADDRESS: what keepalived says on the three nodes
+states() {
+  for i in 1 2 3; do
+    cut -d ' ' -f 1 "/run/cp-$i/vrrp/$1" || echo NONE
+  done | xargs
 }
 
 # where: the nodes that have the virtual IP, with its prefix length
@@ -38,6 +46,7 @@ where() {
 # probe: 200 connections a second to the virtual IP from now on
 probe() {
   haproxy -db -f /check/client.cfg &
+  await "ss -Hltn sport 8404 | wc -l" 1
   sleep 1
 }
 

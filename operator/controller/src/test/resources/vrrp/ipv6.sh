@@ -16,13 +16,6 @@ holders() {
   done | xargs
 }
 
-# states ADDRESS: what keepalived says on the three nodes
-states() {
-  for i in 1 2 3; do
-    cut -d ' ' -f 1 "/run/cp-$i/vrrp/$1" || echo NONE
-  done | xargs
-}
-
 # cluster: returns when cp-1 holds both addresses, and the other nodes wait
 cluster() {
   agents

@@ -10,15 +10,6 @@ lifetime() {
   esac
 }
 
-# await COMMAND OUTPUT: prints nothing if the command gives this output within 30 seconds
-await() {
-  for _ in $(seq 150); do
-    [ "$(eval "$1")" != "$2" ] || return 0
-    sleep 0.2
-  done
-  echo "'$1' gives '$(eval "$1")' and not '$2'"
-}
-
 # kill_on NODE [PROGRAM]: SIGKILL to all processes of the node, or to those of one program
 kill_on() {
   local pid pids=()

@@ -31,20 +31,18 @@ on() {
 agent() {
   JDK_JAVA_OPTIONS=@/app/agent.options on "$1" /opt/java/bin/java dev.mainstay.operator.agent.runtime.AgentMain \
     >"/run/$1/agent.log" 2>&1 &
-  for _ in $(seq 100); do
-    ! ip netns exec "$1" bash -c ': </dev/tcp/127.0.0.1/9444' || return 0
-    sleep 0.1
-  done
+  await "ip netns exec $1 bash -c ': </dev/tcp/127.0.0.1/9444' && echo listens" listens
 }
 
-# start NODE...: keepalived and the agent beside it
+# start NODE...: keepalived and the agent beside it. The next node starts when there is a holder.
 start() {
   for name in "$@"; do
     agent "$name"
     TMPDIR=/run/mainstay/json on "$name" keepalived --dont-fork --log-console --vrrp \
       --use-file /run/mainstay/keepalived.conf --pid /run/mainstay/keepalived.pid \
       --vrrp_pid /run/mainstay/vrrp.pid >"/run/$name/log" 2>&1 &
-    sleep 2
+    await "grep -c -m 1 'Entering BACKUP STATE' /run/$name/log" 1
+    await "cat /run/cp-?/log | grep -c -m 1 'Entering MASTER STATE'" 1
   done
 }
 

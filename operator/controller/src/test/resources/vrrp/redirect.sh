@@ -28,6 +28,7 @@ frontend server
     http-request return status 200 content-type text/plain string '$2'
 TEXT
   ip netns exec node haproxy -db -f "/tmp/$1.cfg" &
+  await_listener node $!
 }
 
 serve :6443 api
@@ -41,22 +42,31 @@ cat >/run/mainstay/keepalived.conf <<'TEXT'
 # mainstay instance address=192.0.2.100/32 interface=eth0
 TEXT
 
+# redirected: the number of virtual IPs that lead to the load balancer
+redirected() {
+  for family in ip ip6; do
+    ip netns exec node nft list set $family mainstay_0 redirected
+  done | grep -c ' \. 6443'
+}
+
+# await_redirect: waits until all of them do
+await_redirect() {
+  await redirected "$(grep -c 'mainstay instance' /run/mainstay/keepalived.conf)"
+}
+
 # healthy: the health port of the load balancer answers
 healthy() {
   serve 127.0.0.1:9441 '{"backendsUp":1}'
   health=$!
-  sleep 2
+  [ -z "${agent:-}" ] || await_redirect
 }
 
 agent() {
   JDK_JAVA_OPTIONS=@/app/agent.options \
     ip netns exec node /opt/java/bin/java dev.mainstay.operator.agent.runtime.AgentMain &
   agent=$!
-  for _ in $(seq 300); do
-    ! ip netns exec node bash -c ': </dev/tcp/127.0.0.1/9444' || break
-    sleep 0.1
-  done
-  sleep 3
+  await_listener node $agent
+  [ -z "${health:-}" ] || await_redirect
 }
 
 # firewall: lets only the API's port in and out

@@ -18,13 +18,17 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the pages in a separate JVM with the heap size of the image, while hostile clients misuse
  * them.
  */
+@Tag("daemons")
+@Isolated("the clients use all CPUs")
 class HostileClientsTest {
   private static final int EACH = 500;
   private static final Duration PAUSE = Duration.ofMillis(100);

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the pages in a separate JVM with the agent's small heap, while one host misuses them. */
+@Tag("daemons")
 class HostilePagesTest {
   private static final Duration ATTACK = Duration.ofSeconds(15);
   private static final Duration PAUSE = Duration.ofMillis(100);

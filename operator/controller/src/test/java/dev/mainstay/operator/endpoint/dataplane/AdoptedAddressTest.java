@@ -35,10 +35,12 @@ class AdoptedAddressTest extends ImageTestBase {
                 agents
                 probe
                 tell cp-2
-                sleep 4
+                await 'states 192.0.2.100' 'NONE MASTER NONE'
+                sleep 2
                 where
                 tell cp-1 cp-3
-                sleep 4
+                await 'states 192.0.2.100' 'BACKUP MASTER BACKUP'
+                sleep 3
                 where
                 failures
                 """))
@@ -56,10 +58,12 @@ class AdoptedAddressTest extends ImageTestBase {
                 agents
                 probe
                 tell cp-2
-                sleep 4
+                await 'states 192.0.2.100' 'NONE MASTER NONE'
+                sleep 2
                 where
                 tell cp-1 cp-3
-                sleep 4
+                await 'states 192.0.2.100' 'BACKUP MASTER BACKUP'
+                sleep 3
                 where
                 failures
                 """))
@@ -78,6 +82,7 @@ class AdoptedAddressTest extends ImageTestBase {
             ip -n cp-2 addr add 192.0.2.100/32 dev eth0
             agents
             AWAIT=yes tell cp-1 cp-2 cp-3
+            await 'ls /run/cp-?/awaits | wc -l' 3
             sleep 4
             where
             echo "the program stops"
@@ -105,6 +110,7 @@ class AdoptedAddressTest extends ImageTestBase {
                 ip -n cp-2 addr add 192.0.2.100/32 dev eth0
                 agents
                 AWAIT=yes tell cp-1 cp-2 cp-3
+                await 'ls /run/cp-?/awaits | wc -l' 3
                 sleep 2
                 ip link set port1 nomaster
                 sleep 1.2
@@ -124,7 +130,8 @@ class AdoptedAddressTest extends ImageTestBase {
                 ip addr add 192.0.2.100/32 dev br0
                 agents
                 tell cp-2
-                sleep 3
+                await "grep -c -m 1 'a machine .* too' /run/cp-2/agent.log" 1
+                sleep 2
                 where
                 grep -o 'a machine .* too' /run/cp-2/agent.log | uniq
                 """))
@@ -139,7 +146,7 @@ class AdoptedAddressTest extends ImageTestBase {
                 """
                 agents
                 tell cp-2
-                sleep 4
+                await 'states 192.0.2.100' 'NONE MASTER NONE'
                 probe
                 echo "keep 192.0.2.100/32" >/run/cp-2/vip/removed
                 rm /run/cp-2/vip/cp-2.conf
@@ -176,6 +183,7 @@ class AdoptedAddressTest extends ImageTestBase {
     return DataPlaneImage.nodes(
         directory,
         "port-of-the-api-servers",
-        "REAL_CHECK=yes\n. /check/nodes.sh\n. /check/agents.sh\n" + script);
+        "REAL_CHECK=yes\n. /check/nodes.sh\n. /check/agents.sh\n" + script,
+        DataPlaneImage.CPU_PRIORITY);
   }
 }

@@ -1,50 +1,72 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
 
-/** Runs the real daemons in Mainstay's image. Without the image the tests are skipped. */
+/** Runs the real daemons in Mainstay's image. */
 final class DataPlaneImage {
   /** HAProxy needs the cluster's CA both to check a configuration and to start. */
   static final String CA =
       """
       mkdir -p /etc/mainstay/ca
-      cp /etc/ssl/certs/ca-certificates.crt /etc/mainstay/ca/ca.crt || exit 99
+      echo "$CLUSTER_CA" >/etc/mainstay/ca/ca.crt || exit 99
+      """;
+
+  /** An option for cases that count failed connections: other containers wait for the CPU. */
+  static final String CPU_PRIORITY = "--cpu-shares=4096";
+
+  /**
+   * Gives the files to root, who has no capability to read those of another user. Also adds an eth0
+   * that leads nowhere, so that health checks of the golden files' servers stay in the container.
+   */
+  private static final String SETUP =
+      """
+      mkdir /check && tar -x -m --no-same-owner -C /check -f - && chmod -R go+rX /check || exit 99
+      exec </dev/null
+      ip -batch - <<END || exit 99
+      link add eth0 type veth peer name nowhere
+      link set nowhere up
+      link set eth0 arp off up
+      address add $(hostname -i)/24 dev eth0
+      route add default dev eth0
+      END
       """;
 
   private static final String IMAGE = System.getProperty("mainstay.image", "mainstay/mainstay:dev");
-  private static final long TIMEOUT_SECONDS = 60;
+  private static final Path CA_FILE = Path.of("src/test/resources/etcd-tls/ca.crt");
+  private static final long TIMEOUT_SECONDS = 300;
+  private static final Optional<String> MISSING = missing();
 
   private DataPlaneImage() {}
 
   /** Exit code and everything that was printed. */
   record Result(int code, String output) {}
 
-  /** Skips the test with a reason if the image is missing. */
+  /** Skips the test if the image is missing. With MAINSTAY_E2E=required the test fails instead. */
   static void assumeThere() {
-    Optional<String> missing = missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    MISSING.ifPresent(
+        "required".equals(System.getenv("MAINSTAY_E2E")) ? Assertions::fail : Assumptions::abort);
   }
 
   private static Optional<String> missing() {
     try {
-      Result result = exec(List.of("docker", "image", "inspect", "-f", "{{.Id}}", IMAGE));
+      Result result =
+          exec(new ProcessBuilder("docker", "image", "inspect", "-f", "{{.Id}}", IMAGE));
       return result.code() == 0
           ? Optional.empty()
           : Optional.of(
-              "image "
-                  + IMAGE
-                  + " is not there; operator/images/build.sh builds it: "
-                  + result.output());
+              "image " + IMAGE + " is not there; make images builds it: " + result.output());
     } catch (IOException e) {
       return Optional.of("no docker command: " + e.getMessage());
     }
@@ -53,24 +75,26 @@ final class DataPlaneImage {
   /**
    * Runs a script on files that are copied, not mounted, because the engine may be on another host.
    *
-   * @param options additional options for {@code docker create}
+   * @param options additional options for {@code docker run}
    */
   static Result check(Path directory, String script, String... options) throws IOException {
-    List<String> command = new ArrayList<>(List.of("docker", "create"));
+    String name = "mainstay-test-" + UUID.randomUUID();
+    List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "-i", "--name", name));
+    command.addAll(List.of("--network=none", "--hostname=test", "--add-host=test:203.0.113.2"));
     command.addAll(List.of("--cap-drop", "ALL", "--cap-add", "NET_ADMIN"));
     command.addAll(List.of("-e", "MAINSTAY_HEALTH_PORT=9441", "-e", "NODE_NAME=cp-1"));
+    command.addAll(List.of("-e", "CLUSTER_CA=" + Files.readString(CA_FILE)));
     command.addAll(List.of(options));
-    command.addAll(List.of("--user=0", "--entrypoint=bash", IMAGE, "-c", script));
-    Result created = exec(command);
-    if (created.code() != 0) {
-      return created;
-    }
-    String id = created.output().strip();
+    command.addAll(List.of("--user=0", "--entrypoint=bash", IMAGE, "-c", SETUP + script));
+    Path archive = Files.createTempFile("mainstay-test", ".tar");
     try {
-      Result copied = exec(List.of("docker", "cp", directory + "/.", id + ":/check"));
-      return copied.code() == 0 ? exec(List.of("docker", "start", "-a", id)) : copied;
+      onHost(directory, "tar", "-cf", archive.toString(), ".");
+      return exec(new ProcessBuilder(command).redirectInput(archive.toFile()));
+    } catch (IOException e) {
+      exec(new ProcessBuilder("docker", "rm", "-f", name));
+      throw e;
     } finally {
-      exec(List.of("docker", "rm", "-f", id));
+      Files.delete(archive);
     }
   }
 
@@ -80,7 +104,8 @@ final class DataPlaneImage {
    *
    * @param golden golden case that has the nodes' keepalived configurations
    */
-  static List<String> nodes(Path directory, String golden, String script) throws IOException {
+  static List<String> nodes(Path directory, String golden, String script, String... options)
+      throws IOException {
     for (String folder : List.of("src/test/resources/vrrp", "../golden/keepalived/" + golden)) {
       try (var files = Files.newDirectoryStream(Path.of(folder))) {
         for (Path file : files) {
@@ -88,32 +113,41 @@ final class DataPlaneImage {
         }
       }
     }
-    return check(
-            directory,
-            "exec 2>/dev/null\n" + script,
-            "--cap-add=SYS_ADMIN",
-            "--cap-add=NET_RAW",
-            "--cap-add=SETGID",
-            "--security-opt=apparmor=unconfined")
-        .output()
-        .lines()
-        .toList();
+    List<String> all = new ArrayList<>(List.of(options));
+    all.addAll(List.of("--cap-add=SYS_ADMIN", "--cap-add=NET_RAW", "--cap-add=SETGID"));
+    all.add("--security-opt=apparmor=unconfined");
+    String start = "exec 2>/dev/null\n. /check/await.sh\n";
+    return check(directory, start + script, all.toArray(String[]::new)).output().lines().toList();
   }
 
-  private static Result exec(List<String> command) throws IOException {
-    Process process =
-        new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true).start();
-    try (InputStream out = process.getInputStream()) {
-      String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("no end within " + TIMEOUT_SECONDS + " s: " + command);
+  /** Runs a command that prepares files outside the container. It must succeed. */
+  static void onHost(Path directory, String... command) throws IOException {
+    Result result = exec(new ProcessBuilder(command).directory(directory.toFile()));
+    assertThat(result.code()).as(result.output()).isZero();
+  }
+
+  /** The output goes to a file, because reading a pipe has no time limit. */
+  private static Result exec(ProcessBuilder builder) throws IOException {
+    Path log = Files.createTempFile("mainstay-test", ".log");
+    try {
+      Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+      try {
+        boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+        if (!ended) {
+          throw new IOException(
+              "%s did not end within %d s. It printed:%n%s"
+                  .formatted(builder.command().getFirst(), TIMEOUT_SECONDS, text));
+        }
+        return new Result(process.exitValue(), text);
+      } finally {
+        process.destroyForcibly();
       }
-      return new Result(process.exitValue(), text);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } finally {
-      process.destroyForcibly();
+      Files.delete(log);
     }
   }
 }

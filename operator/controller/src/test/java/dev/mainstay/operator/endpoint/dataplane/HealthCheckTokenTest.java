@@ -17,6 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
  * servers.sh} has their kinds.
  */
 class HealthCheckTokenTest extends ImageTestBase {
+  /** Runs on the host, because the image has no openssl. */
+  private static final String CERTIFICATES =
+      """
+      for name in cluster other; do
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \
+          -subj /CN=kubernetes.default.svc -keyout $name.crt.key -out $name.crt
+      done
+      """;
+
   /** CHECKS are the answers to HAProxy's own checks, AGENT those on {@code /check/NAME}. */
   @ParameterizedTest(name = "{0}; token: {1}")
   @CsvSource(
@@ -109,11 +118,11 @@ class HealthCheckTokenTest extends ImageTestBase {
       Files.copy(
           source, directory.resolve(source.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
     }
+    DataPlaneImage.onHost(directory, "sh", "-ec", CERTIFICATES);
     String golden = Files.readString(Path.of("../golden/haproxy/routed/haproxy.cfg"));
     // Shorter pauses between the checks only save time.
     Files.writeString(
         directory.resolve("haproxy.cfg"), golden.replaceAll(" inter \\w+", " inter 500ms"));
-    return DataPlaneImage.check(directory, "source /check/servers.sh\n" + script, "--network=none")
-        .output();
+    return DataPlaneImage.check(directory, "source /check/servers.sh\n" + script).output();
   }
 }

@@ -131,6 +131,7 @@ class Ipv6AddressTest extends ImageTestBase {
                 await 'ip -n cp-1 -o addr show dadfailed | wc -l' 1
                 ip addr del $V6/128 dev br0
                 agents
+                await 'page cp-1 /status | grep -c "unstable.:..$V6"' 1
                 page cp-1 /status | grep -o '"unstable":[^]]*]'
                 tell cp-1
                 await 'form cp-1' 'eth0 128 nodad deprecated dynamic'

@@ -77,7 +77,7 @@ class Ipv6TrafficTest extends ImageTestBase {
                 ip -n node route add default via 2001:db8::50
                 ip netns exec client sh -c \\
                   'mount -t proc proc /mnt; echo 1 >/mnt/sys/net/ipv6/conf/all/forwarding'
-                sleep 3
+                await 'ip -all netns exec ip -o addr show tentative | grep -c inet6' 0
                 ask far 2001:db8::100 6443 /large
                 ip -n node route get 2001:db8:1::2 | grep -o 'mtu [0-9]*'
                 """);
@@ -126,6 +126,7 @@ class Ipv6TrafficTest extends ImageTestBase {
                 export MAINSTAY_HEALTH_PORT=9471
                 ip netns exec node haproxy -db -n 1000 -f /check/haproxy.cfg >&2 &
                 both=$!
+                await_listener node $both
                 sleep 3
                 ask client 192.0.2.100 7443
                 ask client 2001:db8::100 7443
@@ -133,6 +134,7 @@ class Ipv6TrafficTest extends ImageTestBase {
                 ask client 2001:db8::100 9473
                 kill -KILL $both
                 MAINSTAY_WITHOUT_IPV6=1 ip netns exec node haproxy -db -n 1000 -f /check/haproxy.cfg >&2 &
+                await_listener node $!
                 sleep 3
                 ask client 192.0.2.100 7443
                 ask client 2001:db8::100 7443

@@ -33,7 +33,7 @@ class LiveHaproxyTest extends ImageTestBase {
           for one in "${held[@]}"; do exec {one}>&-; done
         done
       }
-      for _ in {1..50}; do (exec 3<>"/dev/tcp/127.0.0.1/$PORT") 2>/dev/null && break; sleep 0.1; done
+      for _ in {1..300}; do (exec 3<>"/dev/tcp/127.0.0.1/$PORT") 2>/dev/null && break; sleep 0.1; done
       """;
 
   /** The boot option {@code ipv6.disable=1} is common on hardened hosts. */
@@ -74,7 +74,8 @@ class LiveHaproxyTest extends ImageTestBase {
             sleep 2
             for _ in {1..10}; do ask 127.0.0.1; ask "$own"; done
             """
-                .formatted(sent));
+                .formatted(sent),
+            DataPlaneImage.CPU_PRIORITY);
 
     // Then
     assertThat(output.lines().filter(line -> line.startsWith("HTTP/1."))).as(output).hasSize(20);
@@ -119,7 +120,7 @@ class LiveHaproxyTest extends ImageTestBase {
             printf '%s\\n' 'defaults' ' mode http' ' timeout client 1h' 'frontend server' \\
               ' bind 192.0.2.11:6443' >/check/server.cfg
             haproxy -db -f /check/server.cfg >/dev/null 2>&1 & started="$started $!"
-            sleep 1
+            for _ in {1..300}; do ss -Hltn sport 6443 | grep -q . && break; sleep 0.1; done
             exec 3<>"/dev/tcp/127.0.0.1/$PORT"
             printf 'first' >&3
             sleep 1

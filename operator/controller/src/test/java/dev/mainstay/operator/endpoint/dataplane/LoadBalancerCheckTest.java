@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs keepalived's check of the load balancers beside two real ones that end, return and hang. */
+@Isolated("the check is more patient on a busy machine, and one case uses all CPUs")
 class LoadBalancerCheckTest extends ImageTestBase {
   private static final String LOAD_BALANCER =
       """

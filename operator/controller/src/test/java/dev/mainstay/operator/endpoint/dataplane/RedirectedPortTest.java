@@ -14,6 +14,7 @@ class RedirectedPortTest extends ImageTestBase {
             run(
                 """
                 agent
+                sleep 3
                 ask client 192.0.2.100
                 healthy
                 ask client 192.0.2.100
@@ -122,6 +123,7 @@ class RedirectedPortTest extends ImageTestBase {
                   asking=$!
                   sleep 1
                   agent
+                  sleep 3 # the old table redirects too, so that does not show the new one
                   touch /tmp/started
                   wait $asking
                 }
@@ -169,6 +171,7 @@ class RedirectedPortTest extends ImageTestBase {
                   add rule inet other pre iifname pod0 tcp dport 6443 redirect to :1'
                 healthy
                 agent
+                await "ask node 127.0.0.1 9444 /status | grep -c 'comes first'" 1
                 ask client 192.0.2.100
                 before=$(ip netns exec node nft -e add table ip a | grep -o 'generation [0-9]*')
                 sleep 5
@@ -195,7 +198,7 @@ class RedirectedPortTest extends ImageTestBase {
                 healthy
                 agent
                 ip netns exec node nft flush ruleset
-                sleep 3
+                await_redirect
                 ask client 192.0.2.100
                 """))
         .containsExactly("client 192.0.2.100 balancer");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class RuntimeSocketTest {
   }
 
   @Test
+  @Tag("daemons")
   void statisticsPageRefusesAnUnprivilegedPort(@TempDir Path directory) throws IOException {
     // Given
     DataPlaneImage.assumeThere();

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients with the etcd that {@code make lab} builds. It listens on ::1 only. */
 @Timeout(180)
+@Tag("daemons")
 class RealEtcdOnIpv6Test {
   private static final Path ETCD = Path.of("../../e2e/target/bin/etcd").toAbsolutePath();
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
