@@ -14,13 +14,19 @@ for path in $(awk '$5 ~ "^/sys/fs/cgroup" {print $5}' /proc/self/mountinfo); do
   mount -o remount,bind,rw "$path" 2>/dev/null || mount -o remount,rw "$path" || true
 done
 mount --make-rshared /
-# cgroup v2 gives controllers to children only when the parent holds no process.
+# cgroup v2 gives controllers to children only when the parent holds no process, and until then each
+# docker exec puts a new one there.
 if [[ -e /sys/fs/cgroup/cgroup.controllers ]]; then
   mkdir -p /sys/fs/cgroup/init
-  while read -r pid; do
-    echo "$pid" >/sys/fs/cgroup/init/cgroup.procs 2>/dev/null || true
-  done </sys/fs/cgroup/cgroup.procs
-  sed 's/\([a-z_]*\)/+\1/g' /sys/fs/cgroup/cgroup.controllers >/sys/fs/cgroup/cgroup.subtree_control || true
+  controllers=$(sed 's/[a-z_]\+/+&/g' /sys/fs/cgroup/cgroup.controllers)
+  for ((i = 0; ; i++)); do
+    while read -r pid; do
+      echo "$pid" 2>/dev/null >/sys/fs/cgroup/init/cgroup.procs || true
+    done </sys/fs/cgroup/cgroup.procs
+    echo "$controllers" >/sys/fs/cgroup/cgroup.subtree_control && break
+    ((i < 100)) || { log "cgroup v2 did not give the controllers $controllers to the pods within 10 s"; exit 1; }
+    sleep 0.1
+  done
 fi
 
 # Only with cgroup v1 a kernel rations real-time scheduling per cgroup, and gives the pods none.
