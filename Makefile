@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test test-load-balancers e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -22,11 +22,17 @@ bundle: images ## write it into a file, for nodes that reach no registry
 release: ## write image, chart, CRDs and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
 	@bash operator/images/release.sh "$(VERSION)" "$(REGISTRY)"
 
-test: ## everything CI runs: set this machine up, build, unit tests, e2e in a real cluster
-	@bash $(LAB)/parts.sh --quick bash $(LAB)/test.sh
+test: ## set this machine up; linters, all tests without a cluster, and the main story in a real cluster
+	@bash $(LAB)/test.sh
+
+test-scenarios: ## the other quick scenarios in real clusters; CI runs them after make test
+	@bash $(LAB)/test.sh --scenarios
+
+test-vm: ## one node in an emulated Debian 13 with systemd, cgroup v2 and AppArmor, as a user who is not root
+	@bash $(LAB)/vm.sh
 
 test-load-balancers: ## Kubernetes' own tests for load balancers against an AddressPool; about 20 minutes, and the first time 15 more to build them (ARGS="UDP|from pods" runs those that match)
-	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh load-balancer-tests && bash $(LAB)/main.sh dev.mainstay.e2e.upstream.LoadBalancerTestsMain '$(ARGS)'
+	@bash $(LAB)/prepare.sh load-balancer-tests && bash $(LAB)/main.sh dev.mainstay.e2e.upstream.LoadBalancerTestsMain '$(ARGS)'
 
 e2e-all: ## every e2e, in parts of at most 30 minutes; hours, goes on where it was stopped (PART=name runs one of e2e/parts.txt)
 	@bash $(LAB)/parts.sh $(PART)
@@ -40,8 +46,8 @@ e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with a
 		bash $(LAB)/run.sh ./mvnw -B -ntp -pl e2e -am verify -De2e.left-out= -Dit.test=VersionsE2E \
 		-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
-verify: ## without a cluster, in about half an hour on two cores: format, static checks, unit tests
-	@bash $(LAB)/run.sh ./mvnw -B -ntp verify -DskipITs
+verify: ## format, linters, and the tests that need no Docker
+	@bash $(LAB)/run.sh ./mvnw -B -ntp -T2 verify -DskipITs -DexcludedGroups=daemons
 
 demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch, new connections and a Service waited
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.demo.DemoMain
@@ -50,10 +56,10 @@ bench: ## the fault table of Mainstay and the footprint of operator and node age
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain $(ARGS)
 
 bench-clients: ## how long watches, kubelet and kube-proxy do not work after a fault, beside two peers; over an hour, goes on where it was stopped (ARGS="--rows mainstay-balanced")
-	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset clients $(ARGS)
+	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset clients $(ARGS)
 
 bench-failover: ## how long new connections fail: every profile with 10 runs, every peer with 5; two hours and more, goes on where it was stopped (ARGS="--minutes 20")
-	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset failover $(ARGS)
+	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset failover $(ARGS)
 
 bench-throughput: ## what HAProxy in the path costs, and what it carries; about 15 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.ThroughputMain $(ARGS)
@@ -65,16 +71,16 @@ bench-backup: ## 30 proven backups and a restore of all three members, with 100 
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
 bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; about 30 minutes, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
-	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
+	@bash $(LAB)/prepare.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")
-	@bash $(LAB)/prepare.sh && bash $(LAB)/setup.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)
+	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)
 
-lab: ## Docker engine, base image and the lab's node image; the first time Kubernetes takes about 6 minutes
+lab: ## Docker engine, base image, the lab's node image, and the programs that tests use
 	@bash $(LAB)/setup.sh all
 
 lab-up: ## start a three-node kubeadm cluster named dev, or attach to it, and print its KUBECONFIG
-	@bash $(LAB)/setup.sh all && bash $(LAB)/lab.sh up
+	@bash $(LAB)/preflight.sh lab && bash $(LAB)/setup.sh engine && bash $(LAB)/setup.sh nodes && bash $(LAB)/lab.sh up
 
 lab-down: ## remove the cluster named dev
 	@bash $(LAB)/lab.sh down

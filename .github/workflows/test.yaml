@@ -1,4 +1,4 @@
-# Runs make test, and keeps what failed tests leave behind.
+# Runs .ci/run, and keeps what failed tests leave behind.
 name: test
 on:
   push:

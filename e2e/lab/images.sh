@@ -1,15 +1,11 @@
 #!/usr/bin/env bash
-# Builds the lab's images; with "toolbox" the container with JDK 25, with "kube-vip" that program, with "peers" what the
-# benchmark measures beside Mainstay, with "etcd-previous" the etcd that is upgraded, with "browser" Chromium, with "helm4"
-# that program, with "kubernetes VERSION" the nodes of another version, with "service-peers" kube-vip and MetalLB, with
-# "load-balancer-tests" Kubernetes' own tests and CoreDNS. An image is left alone when its label carries the digest of its
-# recipe; the layers of an interrupted build are Docker's own cache.
+# images.sh WHAT: provides images of the lab; setup.sh says what there is. An image is left alone when its label carries
+# the digest of its recipe; the layers of an interrupted build are Docker's own cache.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-NODE_IMAGE="mainstay/lab-node:dev"
-PODS_IMAGE="mainstay/lab-pods:dev"
-STORE_IMAGE="mainstay/lab-store:dev"
+KUBERNETES_VERSION=1.34.3
+GO_IMAGE="mainstay/lab-go:dev"
 BIN="$ROOT/e2e/target/bin"
 mkdir -p "$ROOT/e2e/target/lab"
 work=$(mktemp -d "$ROOT/e2e/target/lab/work.XXXXXX")
@@ -17,37 +13,36 @@ trap 'rm -rf "$work"' EXIT
 
 label() { docker image inspect -f "{{index .Config.Labels \"dev.mainstay.$2\"}}" "$1" 2>/dev/null || true; }
 
-digest() { sha256sum | cut -c1-64; }
-
 # build IMAGE DIR [option ...] [image it is made from ...]
 #   --site FILE        a file of this site (CA, proxy): a change rebuilds this image, not those made from it
 #   --before FUNCTION  called with the build context, only when a build is needed
-#   --target STAGE, --build-arg NAME=VALUE  as for docker build
+#   --target STAGE, --build-arg NAME=VALUE, --label NAME=VALUE  as for docker build
 build() {
   local image=$1 dir=$2 recipe context site="" before="" args=() ctx name v
   shift 2
   ctx="$work/${image//[\/:]/_}"
   mkdir -p "$ctx"
   cp -r "$LAB/$dir/." "$ctx"
-  recipe=$(cd "$LAB/$dir" && find . -type f | LC_ALL=C sort | xargs sha256sum)
+  recipe=$(cd "$LAB/$dir" && find . -type f | LC_ALL=C sort | while read -r name; do echo "$name $(sha256 <"$name")"; done)
   while (($#)); do
     case $1 in
-      --site) cp "$2" "$ctx/"; site+=$(digest <"$2"); shift 2 ;;
+      --site) cp "$2" "$ctx/"; site+=$(sha256 <"$2"); shift 2 ;;
       --before) before=$2; shift 2 ;;
-      --target | --build-arg) args+=("$1" "$2"); recipe+="$1 $2"; shift 2 ;;
+      --target | --build-arg | --label) args+=("$1" "$2"); recipe+="$1 $2"; shift 2 ;;
       *) recipe+="$1 $(label "$1" recipe)"; shift ;;
     esac
   done
-  recipe=$(digest <<<"$recipe")
-  context=$(digest <<<"$recipe$site")
+  recipe=$(sha256 <<<"$recipe")
+  context=$(sha256 <<<"$recipe$site")
   if [[ $(label "$image" context) == "$context" ]]; then
     say "image $image: up to date"
   else
-    [[ -z $before ]] || step "$before" "$before" "$ctx"
+    [[ -z $before ]] || "$before" "$ctx"
+    chmod -R u=rwX,go=rX "$ctx" # the image must not depend on the umask
     for v in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
       [[ -z ${!v:-} ]] || args+=(--build-arg "$v")
     done
-    step "build image $image" timeout "${TIMEOUT:-1200}" docker build ${args[@]+"${args[@]}"} \
+    step "build image $image" limit 3000 docker build ${args[@]+"${args[@]}"} \
       --label "dev.mainstay.recipe=$recipe" --label "dev.mainstay.context=$context" -t "$image" "$ctx"
   fi
   rm -rf "$ctx"
@@ -62,127 +57,131 @@ site_files() {
   done
 }
 
+# build_with_go IMAGE DIR [as for build ...]
+build_with_go() {
+  build "$GO_IMAGE" go --site "$work/ca-certificates.crt" --site "$work/go.env"
+  build "$@" "$GO_IMAGE"
+}
+
+# An image with a project's programs in /out. They are built only if they cannot be downloaded.
+#   programs IMAGE NAME VERSION DIR [as for build ...]
+programs() {
+  local image=$1 name=$2 version=$3 mark=(--label "dev.mainstay.programs=$2 $3")
+  shift 3
+  if [[ $(label "$image" programs) == "$name $version" ]]; then
+    say "image $image: up to date"
+  elif bash "$LAB/download.sh" "$name" "$version" "$work/out"; then
+    build "$image" downloaded "${mark[@]}" --before take_download
+  else
+    say "$name $version is built from its Go modules, which takes minutes; Docker keeps the result"
+    build_with_go "$image" "$@" "${mark[@]}" --build-arg "VERSION=$version"
+  fi
+}
+
+take_download() { mv "$work/out" "$1"; }
+
+# tool IMAGE NAME VERSION GO-PACKAGE [VARIABLE WITH ITS VERSION]
+tool() { programs "$1" "$2" "$3" go-install --build-arg "PACKAGE=$4" --build-arg "VARIABLE=${5:-}"; }
+
+# helm_image IMAGE VERSION
+helm_image() {
+  local module=helm.sh/helm/v${2%%.*}
+  tool "$1" helm "$2" "$module/cmd/helm" "$module/internal/version.version"
+}
+
+# Programs for the host are taken out of the images, so their versions are the cluster's.
+#   copy_program IMAGE PATH [NAME ON THE HOST]
+copy_program() {
+  local name=${3:-${2##*/}} recipe id
+  recipe=$(label "$1" recipe)
+  [[ ! -x $BIN/$name || $(cat "$BIN/.$name" 2>/dev/null) != "$recipe" ]] || return 0
+  mkdir -p "$BIN"
+  id=$(docker create "$1" none)
+  docker cp --follow-link "$id:/out/$2" "$BIN/$name"
+  docker rm "$id" >/dev/null
+  echo "$recipe" >"$BIN/.$name"
+}
+
 # The images of the static pods travel inside the node image, under the names that kubeadm expects.
 save_pods() {
-  local kube etcd name names=()
-  read -r kube etcd < <(docker run --rm "$PODS_IMAGE" sh -c 'echo $(cat /etc/lab/kubernetes.version /etc/lab/etcd.version)')
+  local kube etcd name names=() pods=mainstay/lab-pods:$tag
+  read -r kube etcd < <(docker run --rm "$pods" sh -c 'echo $(cat /etc/lab/kubernetes.version /etc/lab/etcd.version)')
   for name in kube-apiserver:"$kube" kube-controller-manager:"$kube" kube-scheduler:"$kube" \
     kube-proxy:"$kube" etcd:"$etcd" pause:lab; do
-    docker tag "$PODS_IMAGE" "lab.invalid/$name"
+    docker tag "$pods" "lab.invalid/$name"
     names+=("lab.invalid/$name")
   done
   docker save -o "$1/pods.tar" "${names[@]}"
-  docker rmi "${names[@]}"
+  docker rmi "${names[@]}" >/dev/null
 }
 
-# copy_programs IMAGE NAME[:NAME ON THE HOST] ...
-copy_programs() {
-  local id name
-  id=$(docker create "$1")
-  shift
-  for name; do
-    docker cp "$id:/usr/local/bin/${name%:*}" "$BIN/${name#*:}"
-  done
-  docker rm "$id" >/dev/null
+node_programs() {
+  programs "mainstay/lab-kubernetes:$tag" kubernetes "$KUBERNETES_VERSION" kubernetes
+  helm_image mainstay/lab-helm:dev 3.19.0
+  programs mainstay/lab-etcd:dev etcd "$(sed -n 's|.*go.etcd.io/etcd/server/v3 v||p' "$LAB/etcd/go.mod")" etcd
+  tool mainstay/lab-crictl:dev crictl 1.34.0 sigs.k8s.io/cri-tools/{cmd/crictl,pkg/version.Version}
 }
 
-# The label of the node image also changes with the image of the pods.
-tools_context() { echo "$(label "$NODE_IMAGE" context) $(label "$STORE_IMAGE" context)"; }
-
-tools_are_current() {
-  local name
-  for name in kubectl helm etcd etcdctl etcdutl versitygw age age-keygen; do
-    [[ -x $BIN/$name ]] || return 1
-  done
-  [[ $(cat "$BIN/.context" 2>/dev/null || true) == "$(tools_context)" ]]
+node_packages() {
+  build mainstay/lab-pods-packages:dev pods --target packages
+  build mainstay/lab-node-packages:dev node --target packages
 }
 
-# Programs for the host: taken out of the images, so their versions are the cluster's.
-copy_tools() {
-  mkdir -p "$BIN"
-  copy_programs "$NODE_IMAGE" kubernetes:kubectl helm # in the image, kubectl is a link to kubernetes
-  copy_programs "$PODS_IMAGE" etcd etcdctl etcdutl
-  copy_programs "$STORE_IMAGE" versitygw age age-keygen
-  tools_context >"$BIN/.context"
+# nodes TAG
+nodes() {
+  local tag=$1
+  side_by_side node_programs node_packages
+  build "mainstay/lab-pods:$tag" pods --build-arg "TAG=$tag" "mainstay/lab-kubernetes:$tag" mainstay/lab-etcd:dev
+  build "mainstay/lab-node:$tag" node --build-arg "TAG=$tag" --before save_pods \
+    "mainstay/lab-pods:$tag" mainstay/lab-{helm,crictl}:dev
 }
 
-if [[ ${1:-} == toolbox ]]; then
-  site_files
-  build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt"
-  exit 0
-fi
+store_and_checks() {
+  tool mainstay/lab-versitygw:dev versitygw 1.8.0 github.com/versity/versitygw/cmd/versitygw
+  tool mainstay/lab-age:dev age 1.3.1 filippo.io/age/cmd/...
+  tool mainstay/lab-actionlint:dev actionlint 1.7.12 github.com/rhysd/actionlint/cmd/actionlint
+  build mainstay/lab-store:dev store mainstay/lab-{versitygw,age}:dev
+  build_with_go mainstay/lab-checks:dev checks mainstay/lab-actionlint:dev
+  copy_program mainstay/lab-versitygw:dev versitygw
+  for name in age age-keygen; do copy_program mainstay/lab-age:dev "$name"; done
+}
 
-if [[ ${1:-} == kube-vip || ${1:-} == peers ]]; then
-  site_files
-  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
-  build mainstay/lab-kube-vip:dev kube-vip mainstay/lab-go:dev
-  [[ $1 == kube-vip ]] || build mainstay/lab-kubeadm-document:dev kubeadm-document
-  exit 0
-fi
+prometheus() { build mainstay/lab-prometheus:dev prometheus; }
 
-if [[ ${1:-} == service-peers ]]; then
-  site_files
-  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
-  build mainstay/lab-kube-vip:dev kube-vip mainstay/lab-go:dev
-  build mainstay/lab-metallb:dev metallb mainstay/lab-go:dev
-  exit 0
-fi
-
-if [[ ${1:-} == load-balancer-tests ]]; then
-  [[ -n $(label mainstay/lab-kubernetes:dev recipe) ]] || die 3 "the image mainstay/lab-kubernetes:dev is missing. Run: make lab"
-  from=(load-balancer-tests mainstay/lab-go:dev mainstay/lab-kubernetes:dev)
-  TIMEOUT=3000 build mainstay/lab-agnhost:dev "${from[@]}" --target agnhost
-  TIMEOUT=3000 build mainstay/lab-load-balancer-tests:dev "${from[@]}" --target client
-  build mainstay/lab-coredns:dev coredns mainstay/lab-go:dev
-  exit 0
-fi
-
-if [[ ${1:-} == browser ]]; then
-  build mainstay/lab-browser:dev browser
-  exit 0
-fi
-
-if [[ ${1:-} == etcd-previous ]]; then
-  [[ -n $(label mainstay/lab-pods:dev recipe) ]] || die 3 "the image mainstay/lab-pods:dev is missing. Run: make lab"
-  site_files
-  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
-  build mainstay/lab-etcd-previous:dev etcd-previous mainstay/lab-go:dev mainstay/lab-pods:dev
-  build mainstay/lab-etcd-previous-tools:dev etcd-previous --target tools mainstay/lab-go:dev
-  exit 0
-fi
-
-if [[ ${1:-} == helm4 ]]; then
-  site_files
-  build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
-  build mainstay/lab-helm4:dev helm4 mainstay/lab-go:dev
-  mkdir -p "$ROOT/e2e/target/bin"
-  id=$(docker create mainstay/lab-helm4:dev)
-  docker cp "$id:/helm" "$ROOT/e2e/target/bin/helm4"
-  docker rm "$id" >/dev/null
-  exit 0
-fi
-
-if [[ ${1:-} == kubernetes ]]; then
-  version=${2:-}
-  [[ $version =~ ^1\.[0-9]+\.[0-9]+$ ]] || die 2 "\"$version\" is no version of Kubernetes. Name one like 1.31.14."
-  [[ -n $(label "$NODE_IMAGE" recipe) ]] || die 3 "the image $NODE_IMAGE is missing. Run: make lab"
-  from=(version --build-arg "VERSION=$version" mainstay/lab-go:dev "$PODS_IMAGE" "$NODE_IMAGE")
-  PODS_IMAGE=mainstay/lab-pods:$version
-  TIMEOUT=3000 build "$PODS_IMAGE" "${from[@]}" --target pods
-  TIMEOUT=3000 build "mainstay/lab-node:$version" "${from[@]}" --target node --before save_pods
-  exit 0
-fi
-
-if [[ -z $(label mainstay/lab-kubernetes:dev recipe) ]]; then
-  say "first run: Kubernetes is built from its Go modules, about 6 minutes on two cores; Docker keeps the result"
-fi
 site_files
-build mainstay/lab-go:dev go --site "$work/ca-certificates.crt" --site "$work/go.env"
-TIMEOUT=3000 build mainstay/lab-kubernetes:dev kubernetes mainstay/lab-go:dev
-build mainstay/lab-etcd:dev etcd mainstay/lab-go:dev
-build mainstay/lab-prometheus:dev prometheus
-build mainstay/lab-checks:dev checks mainstay/lab-go:dev
-build "$STORE_IMAGE" store mainstay/lab-go:dev
-build mainstay/lab-pods:dev pods mainstay/lab-go:dev mainstay/lab-etcd:dev mainstay/lab-kubernetes:dev
-build "$NODE_IMAGE" node --before save_pods mainstay/lab-pods:dev
-tools_are_current || step "copy programs to e2e/target/bin" copy_tools
+case $1 in
+  nodes)
+    nodes dev
+    copy_program mainstay/lab-kubernetes:dev node/kubectl
+    copy_program mainstay/lab-helm:dev helm
+    for name in etcd etcdctl etcdutl; do copy_program mainstay/lab-etcd:dev "$name"; done
+    ;;
+  kubernetes)
+    KUBERNETES_VERSION=${2:-}
+    [[ ${2:-} =~ ^1\.[0-9]+\.[0-9]+$ ]] || die 2 "\"${2:-}\" is no version of Kubernetes. Name one like 1.31.14."
+    nodes "$2"
+    ;;
+  test-tools) side_by_side store_and_checks prometheus ;;
+  toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;
+  browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
+  kube-vip | peers | service-peers)
+    build_with_go mainstay/lab-kube-vip:dev kube-vip
+    [[ $1 != peers ]] || build mainstay/lab-kubeadm-document:dev kubeadm-document
+    [[ $1 != service-peers ]] || build_with_go mainstay/lab-metallb:dev metallb
+    ;;
+  load-balancer-tests)
+    nodes dev
+    build_with_go mainstay/lab-agnhost:dev load-balancer-tests --target agnhost
+    build_with_go mainstay/lab-load-balancer-tests:dev load-balancer-tests --target client mainstay/lab-kubernetes:dev
+    build_with_go mainstay/lab-coredns:dev coredns
+    ;;
+  etcd-previous)
+    nodes dev
+    build_with_go mainstay/lab-etcd-previous:dev etcd-previous mainstay/lab-pods:dev
+    build_with_go mainstay/lab-etcd-previous-tools:dev etcd-previous --target tools
+    ;;
+  helm4)
+    helm_image mainstay/lab-helm4:dev 4.2.0
+    copy_program mainstay/lab-helm4:dev helm helm4
+    ;;
+esac

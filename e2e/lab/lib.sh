@@ -1,6 +1,7 @@
 # Sourced by the scripts of this directory: where things are, and progress with elapsed time.
 LAB="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 ROOT="$(cd "$LAB/../.." && pwd)"
+. "$ROOT/operator/images/portable.sh"
 BASE_IMAGE="debian:trixie-slim"
 HOST_CA="${MAINSTAY_CA_BUNDLE:-/etc/ssl/certs/ca-certificates.crt}"
 : "${MAINSTAY_STARTED:=$(date +%s)}"
@@ -48,6 +49,18 @@ step() {
     die "$rc" "$name failed with status $rc after $(($(date +%s) - start)) s; whole log: $log"
   fi
   say "$name: done in $(($(date +%s) - start)) s"
+}
+
+# Runs functions at the same time. It waits for all of them, and fails if one has failed.
+side_by_side() {
+  local job pid pids=() status=0
+  for job; do
+    # A job in the background would ignore Ctrl-C.
+    (trap 'exit 130' INT; "$job") &
+    pids+=($!)
+  done
+  for pid in "${pids[@]}"; do wait "$pid" || status=$?; done
+  return "$status"
 }
 
 # apt-get, or a sentence that says what a person has to install. $1: why; the rest: packages.

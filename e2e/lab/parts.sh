@@ -3,7 +3,8 @@
 #   parts.sh                     every part that has not passed yet
 #   parts.sh NAME...             these parts, even if they have passed
 #   parts.sh --table             runs nothing; the status is 0 if every part has passed
-#   parts.sh --quick COMMAND...  runs the command; if it succeeds, the quick parts have passed
+#   parts.sh --quick NAME...     these quick parts in one process, so that they share clusters; needs prepare.sh
+#   parts.sh --quick-except NAME...  the same with all other quick parts
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -96,7 +97,7 @@ run() {
   local part=$1 product code commit heading began=$SECONDS result=passed
   product=$(product) code=$(code "$part" "$product") commit=$(commit)
   if [[ $product != "$built" ]]; then
-    bash "$LAB/prepare.sh"
+    bash "$LAB/prepare.sh" test-tools
     built=$product began=$SECONDS
   fi
   record "$part" "$code" interrupted - "$commit"
@@ -112,18 +113,33 @@ run() {
   say "part $part: $result"
 }
 
-count_for_quick_parts() {
-  local product commit part passed=""
-  git rev-parse HEAD >/dev/null 2>&1 || exec "$@"
-  product=$(product) commit=$(commit)
-  for part in $(names quick); do passed+="$part $(code "$part" "$product")"$'\n'; done
+require_parts() {
+  local part
+  for part; do
+    [[ -n $(heading "$part") ]] || die 2 "there is no part $part. The parts are: $(names | paste -sd' ' -)"
+  done
+}
+
+run_together() {
+  local product commit part passed="" heading command
+  command=(bash "$LAB/part.sh" quick "$(for part; do classes "$part"; done | paste -sd, -)")
+  for part; do
+    read -r -a heading <<<"$(heading "$part")"
+    command+=("${heading[@]:2}")
+  done
   rm -rf "$REPORTS"
-  "$@"
+  git rev-parse HEAD >/dev/null 2>&1 || exec "${command[@]}"
+  product=$(product) commit=$(commit)
+  for part; do passed+="$part $(code "$part" "$product")"$'\n'; done
+  "${command[@]}"
   printf %s "$passed" | while read -r part code; do record "$part" "$code" passed - "$commit"; done
 }
 
-if [[ ${1:-} == --quick ]]; then
-  count_for_quick_parts "${@:2}"
+if [[ ${1:-} == --quick || ${1:-} == --quick-except ]]; then
+  todo=("${@:2}")
+  require_parts "${todo[@]}"
+  [[ $1 == --quick ]] || mapfile -t todo < <(names quick | grep -vxF "${todo[@]/#/-e}")
+  run_together "${todo[@]}"
   exit
 fi
 git rev-parse HEAD >/dev/null || die 3 "the parts need a clone of the repository, to know which code they ran on"
@@ -132,9 +148,7 @@ if [[ ${1:-} == --table ]]; then
   exit
 fi
 
-for part in "$@"; do
-  [[ -n $(heading "$part") ]] || die 2 "there is no part $part. The parts are: $(names | paste -sd' ' -)"
-done
+require_parts "$@"
 todo=("$@")
 if (($# == 0)); then
   product=$(product)

@@ -1,35 +1,39 @@
 #!/usr/bin/env bash
-# bash e2e/lab/setup.sh [engine|base|images|toolbox|kube-vip|peers|service-peers|load-balancer-tests|etcd-previous|browser|helm4|previous|kubernetes VERSION|all]: what the lab needs on this machine. Can be repeated.
+# bash e2e/lab/setup.sh [WHAT]: what the lab needs on this machine. Can be repeated.
 #   engine  a Docker engine: found, or Debian's installed and started (root); else exit 3 with what is missing
 #   base    debian:trixie-slim, the only base image: present, pulled, or made with debootstrap
-#   images  Kubernetes, etcd and Helm from Go modules, the node image, an S3 server and age; their programs for the host
+#   nodes   Kubernetes, etcd, Helm and crictl, downloaded or else built; the node image; their programs for the host
+#   test-tools  what only tests need: an S3 server, age, Prometheus, and the checkers of scripts and workflows
+#   images  nodes and test-tools
 #   toolbox the container with JDK 25, for machines that have none (run.sh builds it when needed)
 #   kube-vip  kube-vip from its Go module, for the provider KubeVip
 #   peers   the same, and keepalived with HAProxy as in the kubeadm document (for make bench-failover and bench-idle)
 #   service-peers  kube-vip and MetalLB from their Go modules (for make bench-services)
-#   load-balancer-tests  Kubernetes' e2e.test, the image agnhost and CoreDNS, on top of images (for make test-load-balancers)
-#   etcd-previous  etcd of the minor version before the nodes', on top of images and alone with etcdctl (for make e2e-all)
+#   load-balancer-tests  Kubernetes' e2e.test, the image agnhost and CoreDNS, on top of nodes (for make test-load-balancers)
+#   etcd-previous  etcd of the minor version before the nodes', on top of nodes and alone with etcdctl (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
-#   kubernetes VERSION  nodes with another version, on top of images; tests use them with MAINSTAY_KUBERNETES=VERSION
+#   kubernetes VERSION  nodes with another version; tests use them with MAINSTAY_KUBERNETES=VERSION
+#   vm      qemu with a Debian 13 (for make test-vm)
 #   all     engine, base, images
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
-  images) bash "$LAB/base.sh" && bash "$LAB/images.sh" ;;
-  toolbox) bash "$LAB/base.sh" && bash "$LAB/images.sh" toolbox ;;
-  kube-vip | peers | service-peers | load-balancer-tests | etcd-previous | browser | helm4 | kubernetes) bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@" ;;
+  images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
+  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | etcd-previous | browser | helm4 | kubernetes | vm)
+    bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@"
+    ;;
   all)
+    bash "$LAB/preflight.sh" lab
     bash "$LAB/engine.sh"
-    bash "$LAB/base.sh"
-    bash "$LAB/images.sh"
+    bash "$LAB/setup.sh" images
     say "lab: ready"
     ;;
   *)
-    sed -n '2,16s/^# //p' "${BASH_SOURCE[0]}" >&2
+    sed -n 's/^# //p' "${BASH_SOURCE[0]}" >&2
     exit 2
     ;;
 esac

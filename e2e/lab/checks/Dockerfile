@@ -4,8 +4,8 @@ FROM mainstay/lab-go:dev AS build
 WORKDIR /src
 COPY main.go ./
 RUN go mod init argo-health && go get github.com/yuin/gopher-lua@v1.1.1 && go build -o /out/argo-health . \
-    && GOBIN=/out go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 \
     && rm -rf /root/go/pkg /root/.cache
 FROM debian:trixie-slim
 RUN apt-get update && apt-get install -y --no-install-recommends shellcheck && rm -rf /var/lib/apt/lists/*
 COPY --from=build /out /usr/local/bin
+COPY --from=mainstay/lab-actionlint:dev /out /usr/local/bin

@@ -3,7 +3,7 @@ FROM mainstay/lab-go:dev AS build
 WORKDIR /src
 COPY go.mod go.sum main.go ./
 RUN set -eu; mkdir /out; \
-    GOGC=400 go build -o /out/coredns -ldflags "-s -w" .; \
+    go build -o /out/coredns -ldflags "-s -w" .; \
     rm -rf /root/go/pkg /root/.cache
 FROM scratch
 COPY --from=build /out /

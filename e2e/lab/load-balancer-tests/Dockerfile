@@ -1,8 +1,8 @@
-# Kubernetes' own tests, of the nodes' version: the client that runs them, and the image of their pods.
+# Kubernetes' own tests, of the nodes' minor version: the client that runs them, and the image of their pods.
 FROM mainstay/lab-go:dev AS build
 WORKDIR /src
 COPY go.mod go.sum tools.go ./
-RUN set -eu; mkdir /out; export GOGC=400 GOMEMLIMIT=3GiB; \
+RUN set -eu; mkdir /out; \
     go test -c -vet=off -ldflags "-s -w" -o /out/e2e.test k8s.io/kubernetes/test/e2e; \
     go build -ldflags "-s -w" -o /out/ k8s.io/kubernetes/test/images/agnhost github.com/onsi/ginkgo/v2/ginkgo; \
     rm -rf /root/go/pkg /root/.cache
@@ -20,5 +20,5 @@ ENTRYPOINT ["/agnhost"]
 CMD ["pause"]
 
 FROM tools AS client
-COPY --from=mainstay/lab-kubernetes:dev /kubernetes /usr/local/bin/kubectl
+COPY --from=mainstay/lab-kubernetes:dev /out/node /usr/local/bin
 COPY --from=build /out/e2e.test /out/ginkgo /usr/local/bin/

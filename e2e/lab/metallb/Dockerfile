@@ -2,7 +2,7 @@
 FROM mainstay/lab-go:dev AS build
 WORKDIR /src
 COPY go.mod go.sum tools.go ./
-RUN set -eu; m=go.universe.tf/metallb; mkdir /out; export GOGC=400 GOMEMLIMIT=3GiB; \
+RUN set -eu; m=go.universe.tf/metallb; mkdir /out; \
     go build -o /out/ -ldflags "-s -w" $m/controller $m/speaker; \
     cp "$(go list -m -f '{{.Dir}}' $m)/config/manifests/metallb-native.yaml" /out/; \
     rm -rf /root/go/pkg /root/.cache

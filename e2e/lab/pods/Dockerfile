@@ -1,17 +1,17 @@
 # One image with the programs of all static pods and of kube-proxy; it carries a tag for each of them.
-FROM mainstay/lab-go:dev AS pause
-COPY pause.c /
-RUN gcc -Os -static -s -o /pause /pause.c
-
-FROM debian:trixie-slim
+ARG TAG=dev
+FROM debian:trixie-slim AS packages
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends conntrack iptables kmod nftables \
-    && rm -rf /var/lib/apt/lists/*
-COPY --from=mainstay/lab-etcd:dev /etcd /etcdctl /etcdutl /usr/local/bin/
-COPY --from=mainstay/lab-kubernetes:dev /kubernetes /usr/local/bin/
-RUN cd /usr/local/bin && for name in apiserver controller-manager scheduler proxy; do ln -s kubernetes "kube-$name"; done
-COPY --from=mainstay/lab-etcd:dev /etcd.version /etc/lab/
-COPY --from=mainstay/lab-kubernetes:dev /kubernetes.version /etc/lab/
-COPY --from=pause /pause /pause
+    && apt-get install -y --no-install-recommends catatonit conntrack iptables kmod nftables \
+    && rm -rf /var/lib/apt/lists/* \
+    && printf '#!/bin/sh\nexec catatonit -P\n' >/pause && chmod 755 /pause
+
+FROM mainstay/lab-kubernetes:$TAG AS kubernetes
+
+FROM packages
+COPY --from=mainstay/lab-etcd:dev /out /usr/local/bin
+COPY --from=kubernetes /out/pods /usr/local/bin
+RUN mkdir /etc/lab && kube-apiserver --version | cut -d' ' -f2 >/etc/lab/kubernetes.version \
+    && etcd --version | sed -n 's/^etcd Version: //p' >/etc/lab/etcd.version
 ENTRYPOINT []
 CMD ["/pause"]

@@ -26,6 +26,7 @@ class ShellScriptsIT {
         List.of(
             "e2e/lab",
             "e2e/src",
+            "e2e/bench/src",
             "operator/images",
             "operator/controller/src",
             "operator/backup/src")) {

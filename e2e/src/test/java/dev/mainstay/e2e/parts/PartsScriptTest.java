@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PartsScriptTest {
   private static final String REPOSITORY =
       """
-      mkdir -p e2e/lab e2e/src/test/java operator/agent/src/{main,test/training} helm docs
+      mkdir -p e2e/lab e2e/src/test/java operator/agent/src/{main,test/training} operator/images helm docs
+      cp "$LAB"/../../operator/images/portable.sh operator/images
       cp "$LAB"/{lib,parts}.sh e2e/lab
       printf '%s\\n' '# parts' 'one quick' '  A' 'two slow kube-vip' '  B C' '  D' >e2e/parts.txt
       touch e2e/src/test/java/{A,B,C,D}.java operator/agent/src/main/Agent.java
@@ -176,21 +177,37 @@ class PartsScriptTest {
       delimiter = '|',
       textBlock =
           """
-          command                                                  | status | result
-          bash e2e/lab/part.sh quick A                             | 0      | passed
-          bash e2e/lab/part.sh quick A; exit 3                     | 3      | open
-          bash e2e/lab/part.sh quick A; echo x >helm/new.yaml      | 0      | outdated
-          echo no test has run                                     | 0      | incomplete
+          command                            | status | result
+          true                               | 0      | passed
+          exit 3                             | 3      | open
+          echo x >helm/new.yaml              | 0      | outdated
+          rm e2e/target/failsafe-reports/*   | 0      | incomplete
           """)
   void greenMakeTestCountsForQuickParts(String command, int status, String result)
       throws Exception {
+    // Given
+    Files.writeString(folder.resolve("clone/e2e/src/test/java/A.java"), command);
+
     // When
-    ExecResult test = shell(ALL + " --quick bash -c '" + command + "'");
+    ExecResult test = shell(ALL + " --quick one");
 
     // Then
     assertThat(test.exitCode()).isEqualTo(status);
     assertThat(shell(ALL + " --table").stdout())
         .containsPattern("one +" + result + " .*\ntwo +open");
+  }
+
+  @Test
+  void allOtherQuickPartsRunInOneProcess() throws Exception {
+    // Given
+    shell("printf '%s\\n' 'three quick' '  B' 'four quick kube-vip' '  C D' >>e2e/parts.txt")
+        .orThrow("adding parts");
+
+    // When
+    shell(ALL + " --quick-except one").orThrow(ALL);
+
+    // Then
+    assertThat(ran()).containsExactly("quick B,C,D kube-vip");
   }
 
   /** What the last call of {@link #shell} has built and run. */

@@ -1,5 +1,6 @@
 #!/bin/sh
-# build.sh 1.MINOR.PATCH: builds that version of Kubernetes as one program, into /out.
+# build.sh 1.MINOR.PATCH: builds that version of Kubernetes as one program, with a link for each command,
+# into /out/node and /out/pods.
 set -eu
 version=v$1
 minor=$(echo "$1" | cut -d. -f2)
@@ -26,7 +27,9 @@ for name in kube-apiserver kube-controller-manager kube-proxy kube-scheduler kub
 done
 
 p=k8s.io/component-base/version
-mkdir /out
-echo "$version" >/out/kubernetes.version
-GOGC=400 GOMEMLIMIT=3GiB go build -mod=mod -o /out/kubernetes \
+mkdir -p /out/node /out/pods
+go build -mod=mod -o /out/node/kubernetes \
   -ldflags "-s -w -X $p.gitVersion=$version -X $p.gitMajor=1 -X $p.gitMinor=$minor -X $p.gitTreeState=clean" .
+ln /out/node/kubernetes /out/pods/
+for name in kubeadm kubectl kubelet; do ln -s kubernetes "/out/node/$name"; done
+for name in apiserver controller-manager proxy scheduler; do ln -s kubernetes "/out/pods/kube-$name"; done
