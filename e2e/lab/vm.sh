@@ -1,0 +1,30 @@
+#!/usr/bin/env bash
+# make test-vm: runs vm-guest.sh in an emulated Debian 13, with the images that prepare.sh has built here.
+set -euo pipefail
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+
+[[ $(uname -m) == x86_64 ]] || die 3 "make test-vm emulates amd64, and loads this machine's images. Run it on amd64."
+bash "$LAB/prepare.sh" vm
+
+cd "$ROOT"
+out=$ROOT/e2e/target/vm
+mkdir -p "$out/images"
+vm=$(docker create --network none --label dev.mainstay.vm mainstay/lab-vm:dev)
+clean_up() {
+  docker cp "$vm:/console.log" "$out/" 2>/dev/null || true
+  docker rm -f "$vm" >/dev/null
+  rm -rf "$out/images"
+}
+trap clean_up EXIT
+
+say "copying the images and the chart into the machine ..."
+docker save -o "$out/images/node.tar" mainstay/lab-node:dev
+docker save -o "$out/images/mainstay.tar" mainstay/mainstay:dev
+tar -c e2e/lab operator/images helm -C "$out" images | docker cp - "$vm:/guest/home/tester"
+
+say "booting; the times of the next lines count from the boot"
+docker start "$vm" >/dev/null
+timeout --foreground 90m docker logs --follow "$vm" 2>&1 | tee "$out/test.log" || say "the machine did not end within 90 minutes"
+grep -q '] PASSED' "$out/test.log" || die 1 "the test in the machine FAILED; test.log and console.log are in $out"
+say "the test in the machine has passed"
