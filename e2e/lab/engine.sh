@@ -2,7 +2,6 @@
 # Finds a Docker engine, or installs Debian's and starts it; otherwise preflight.sh says what is missing (exit 3).
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-. "$ROOT/operator/images/portable.sh"
 
 engine_version() { limit 10 docker version --format '{{.Server.Version}}' 2>/dev/null; }
 

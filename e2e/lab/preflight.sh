@@ -57,12 +57,8 @@ check_architecture() {
   local error
   if ! error=$(check_platform 2>&1); then
     problem "${error%%. Set*}." "Set${error#*. Set}"
-  elif [[ $engine_kind == none ]] || ! platform_is_foreign; then
-    return 0
-  elif [[ $purpose == lab ]]; then
+  elif [[ $purpose == lab && $engine_kind != none ]] && platform_is_foreign; then
     problem "The lab runs only images of this machine's architecture." "unset PLATFORM DOCKER_DEFAULT_PLATFORM"
-  elif [[ $(DOCKER_BUILDKIT=1 limit 2 docker build --help 2>&1) == *"buildx component is missing"* ]]; then
-    problem "Docker needs buildx to build for another architecture." "$(install_command docker-buildx)"
   fi
 }
 

@@ -3,7 +3,6 @@
 # toolbox container (same paths, same user, host network, the host's Docker engine). MAINSTAY_TOOLBOX=1: always there.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-. "$ROOT/operator/images/portable.sh"
 
 if [[ ${MAINSTAY_TOOLBOX:-} != 1 ]] && home=$(bash "$LAB/jdk.sh"); then
   export JAVA_HOME=$home PATH="$ROOT/e2e/target/bin:$home/bin:$PATH"

@@ -35,8 +35,6 @@ build() {
     [[ -z ${!name:-} ]] || args+=(--build-arg "$name")
   done
   [[ -z $platform ]] || args+=(--platform "$platform")
-  # The old builder gives an image "FROM scratch" the architecture of the engine.
-  if platform_is_foreign; then export DOCKER_BUILDKIT=1; fi
   # Not with -q: BuildKit would then hide the output of a step that fails.
   if ! docker build --force-rm "${args[@]}" -t "$image" "$context" >&2; then
     echo "$image: build failed" >&2
@@ -45,7 +43,7 @@ build() {
   built=$(platform_of "$image")
   if [[ $built != "${platform:-$built}" ]]; then
     docker rmi "$image" >/dev/null
-    echo "Docker has built $image for $built and not for $platform. Build it on a machine of that architecture." >&2
+    echo "Docker has built $image for $built and not for $platform. Install Docker's buildx, or build on such a machine." >&2
     return 1
   fi
   echo "$image built for $built in $((SECONDS - started)) s"

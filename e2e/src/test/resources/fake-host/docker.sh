@@ -34,7 +34,6 @@ case $* in
     ;;
   pull*) echo "$arch" >"$HOME/images/${last//\//_}" ;;
   rmi*) rm "$HOME/images/${last//\//_}" ;;
-  "build --help") [[ -z ${NO_BUILDX:-} ]] || echo "BuildKit is enabled but the buildx component is missing or broken." ;;
   build*)
     rm -rf "$HOME/context"
     cp -Rp "$last" "$HOME/context"

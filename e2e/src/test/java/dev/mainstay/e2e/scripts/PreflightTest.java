@@ -51,7 +51,6 @@ class PreflightTest {
           image | ID=0 ERROR=down DOCKER_HOST=unix:///a   | unix:///a         | unset DOCKER_HOST
           image | VERSION=19.03.1                         | 20.10 or newer    | engine/install
           image | PLATFORM=x86                            | x86               | PLATFORM=linux/amd64
-          image | PLATFORM=linux/arm64 NO_BUILDX=1        | needs buildx      | install docker-buildx
           lab   | PLATFORM=linux/arm64                    | architecture      | unset PLATFORM
           lab   | has_image debian:trixie-slim arm64      | is for arm64      | pull --platform linux/amd64
           lab   | ENGINE=name=rootless                    | rootless          | context use default
