@@ -2,15 +2,18 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version verify demo bench bench-clients bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 images: ## build the image that a cluster needs; Docker is enough, and no lab is set up
-	@bash $(LAB)/setup.sh engine && bash $(LAB)/setup.sh base && bash $(LAB)/package.sh
+	@bash $(LAB)/preflight.sh image && bash $(LAB)/setup.sh engine && bash $(LAB)/setup.sh base && bash $(LAB)/package.sh
 
-push: images ## push it and print the helm command: make push REGISTRY=registry.example.com/mainstay [TAG=...]
+check-push:
+	@bash operator/images/push.sh --check "$(REGISTRY)" $(TAG)
+
+push: check-push images ## push it and print the helm command: make push REGISTRY=registry.example.com/mainstay [TAG=...] [PLATFORM=linux/amd64]
 	@bash operator/images/push.sh "$(REGISTRY)" $(TAG)
 
 push-chart: ## push the chart that make release wrote: make push-chart REGISTRY=ghcr.io/example

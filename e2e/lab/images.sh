@@ -23,7 +23,7 @@ build() {
   ctx="$work/${image//[\/:]/_}"
   mkdir -p "$ctx"
   cp -r "$LAB/$dir/." "$ctx"
-  recipe=$(cd "$LAB/$dir" && find . -type f | LC_ALL=C sort | while read -r name; do echo "$name $(sha256 <"$name")"; done)
+  recipe=$(cd "$LAB/$dir" && sha256_of_files .)
   while (($#)); do
     case $1 in
       --site) cp "$2" "$ctx/"; site+=$(sha256 <"$2"); shift 2 ;;
