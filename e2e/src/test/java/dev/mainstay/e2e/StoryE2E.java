@@ -84,38 +84,9 @@ class StoryE2E {
 
   @Test
   @Order(2)
-  void upgradeTurnsPoolsAndBackupsOn() {
-    // When: without a wait between both upgrades, so that they share one roll-out
-    var backups = new BackupGuide(mainstay);
-    new Helm(cluster, Mainstay.NAMESPACE).set("addressPools.enabled=true");
-    backups.turnOn();
-    service = new ServiceSteps(cluster);
-
-    // Then
-    assertThat(backups.status().last()).isNotNull();
-  }
-
-  @Test
-  @Order(3)
-  void serviceAnswersOnlyOnItsPort() {
-    // Given: the leader will keep its power, so that no status waits for an election
-    List<LabNode> followers = cluster.others(mainstay.replicas().leader());
-    int index = followers.getFirst().equals(mainstay.holder()) ? 1 : 0;
-    victim = followers.get(index);
-    backup = followers.get(1 - index);
-
-    // When
-    service.startPods(victim, backup);
-
-    // Then
-    service.assertOnlyTheServiceAnswers(victim);
-  }
-
-  @Test
-  @Order(4)
   void movesAddressToRequestedNode() {
-    mainstay.awaitSettled(3, 1, LONG);
-    SwitchoverE2E.assertNoConnectionFails(mainstay, "switchover", _ -> moveByRequest(victim));
+    SwitchoverE2E.assertNoConnectionFails(
+        mainstay, "switchover", scene -> moveByRequest(scene.others().getFirst()));
   }
 
   private Failover moveByRequest(LabNode target) {
@@ -129,9 +100,43 @@ class StoryE2E {
   }
 
   @Test
-  @Order(5)
+  @Order(3)
   void killedHaproxyLosesOnlyOpenRequests() {
     LoadBalancerE2E.assertKilledHaproxyLosesOnlyOpenRequests(mainstay, "9441");
+  }
+
+  /** Comes after the tests under load, which need the CPU that a pool and new replicas use. */
+  @Test
+  @Order(4)
+  void upgradeTurnsPoolsAndBackupsOn() {
+    // When: without a wait between both upgrades, so that they share one roll-out
+    var backups = new BackupGuide(mainstay);
+    new Helm(cluster, Mainstay.NAMESPACE).set("addressPools.enabled=true");
+    backups.turnOn();
+    service = new ServiceSteps(cluster);
+
+    // Then
+    assertThat(backups.status().last()).isNotNull();
+  }
+
+  @Test
+  @Order(5)
+  void serviceAnswersOnlyOnItsPort() {
+    // Given: the leader will keep its power, so that no status waits for an election
+    List<LabNode> followers = cluster.others(mainstay.replicas().leader());
+    int index = followers.getFirst().equals(mainstay.holder()) ? 0 : 1;
+    victim = followers.get(index);
+    backup = followers.get(1 - index);
+
+    if (!victim.equals(mainstay.holder())) {
+      var _ = moveByRequest(victim);
+    }
+
+    // When
+    service.startPods(victim, backup);
+
+    // Then
+    service.assertOnlyTheServiceAnswers(victim);
   }
 
   @Test
