@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# preflight.sh image|lab: checks in a few seconds all that a command will need, and changes nothing. It names every
+# preflight.sh image|lab|test: checks in a few seconds all that a command will need, and changes nothing. It names every
 # problem with its remedy, and then exits with 3.
 #   image  make images, push and bundle; also on macOS
-#   lab    the demo, the tests and the benchmarks
+#   lab    the demo and the benchmarks
+#   test   the lab, and the programs that tests start
 set -euo pipefail
 # shellcheck source=/dev/null
 {
@@ -13,7 +14,7 @@ set -euo pipefail
 }
 
 purpose=${1:-}
-[[ $purpose == image || $purpose == lab ]] || die 2 "Name what to check: preflight.sh image, or preflight.sh lab."
+[[ $purpose =~ ^(image|lab|test)$ ]] || die 2 "Name what preflight.sh shall check: image, lab or test."
 proc=${MAINSTAY_PROC:-/proc}
 system=$(uname -s)
 problems=""
@@ -37,7 +38,7 @@ install_command() {
 }
 
 check_system() {
-  if [[ $purpose == lab && $system != Linux ]]; then
+  if [[ $purpose != image && $system != Linux ]]; then
     problem "The lab needs Linux, and this is $system." "Run this in a Linux machine with 8 GiB of memory, which may be virtual."
   fi
   [[ -w $ROOT && (! -e $ROOT/e2e/target || -w $ROOT/e2e/target) ]] ||
@@ -47,7 +48,9 @@ check_system() {
 check_programs() {
   local entry needed=(awk:gawk find:findutils grep sed tar xargs:findutils)
   command -v shasum >/dev/null || needed+=(sha256sum:coreutils)
-  if [[ $purpose == lab && $system == Linux ]]; then needed+=(gzip timeout:coreutils); fi
+  if [[ $purpose != image && $system == Linux ]]; then needed+=(gzip timeout:coreutils); fi
+  # Without a JDK the tests run in the toolbox, which has these.
+  if [[ $purpose == test ]] && bash "$LAB/jdk.sh" >/dev/null; then needed+=(curl flock:util-linux git openssl); fi
   for entry in "${needed[@]}"; do
     command -v "${entry%:*}" >/dev/null || problem "The program ${entry%:*} is missing." "$(install_command "${entry#*:}")"
   done
@@ -57,7 +60,7 @@ check_architecture() {
   local error
   if ! error=$(check_platform 2>&1); then
     problem "${error%%. Set*}." "Set${error#*. Set}"
-  elif [[ $purpose == lab && $engine_kind != none ]] && platform_is_foreign; then
+  elif [[ $purpose != image && $engine_kind != none ]] && platform_is_foreign; then
     problem "The lab runs only images of this machine's architecture." "unset PLATFORM DOCKER_DEFAULT_PLATFORM"
   fi
 }

@@ -42,7 +42,7 @@ verdict() {
 }
 
 cd "$ROOT"
-bash "$LAB/preflight.sh" lab
+bash "$LAB/preflight.sh" test
 trap verdict EXIT
 # After a signal, the verdict would see the status of the last command that has ended.
 trap 'exit 143' TERM

@@ -18,6 +18,7 @@ class PreflightTest {
       textBlock =
           """
           lab   | true
+          test  | true
           lab   | ID=0; without docker
           lab   | ID=0 ERROR=down; without apt-get; fake dockerd false
           lab   | MIB=6900 FREE_GIB=14 VERSION=20.10.24 PLATFORM=linux/amd64
@@ -42,6 +43,7 @@ class PreflightTest {
           lab   | macos                                   | needs Linux       | in a Linux machine
           image | macos; without docker                   | not installed     | Docker Desktop
           image | macos; ERROR=down                       | No Docker engine  | open -a Docker
+          test  | echo true >e2e/lab/jdk.sh               | openssl is        | apt-get install openssl
           image | without find                            | find is missing   | apt-get install findutils
           image | without docker                          | not installed     | apt-get install docker.io
           image | ID=0; without docker apt-get            | not installed     | engine/install
