@@ -6,7 +6,6 @@ import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeMetricsPort;
 import dev.mainstay.operator.etcd.client.TestTls;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,9 +44,7 @@ public final class StandInCluster implements AutoCloseable {
     TestTls.place(Files.createDirectories(folder.resolve("etcd")), "ca", "client", "client");
     Files.writeString(folder.resolve("etcd/..layout"), "KUBEADM");
     Files.writeString(folder.resolve("token"), "none");
-    try (var socket = new ServerSocket(0)) {
-      httpPort = socket.getLocalPort();
-    }
+    httpPort = FreePorts.next();
   }
 
   /** Objects of the API server. A test may change them as a user or a controller would. */

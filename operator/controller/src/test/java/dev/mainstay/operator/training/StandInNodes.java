@@ -138,11 +138,12 @@ final class StandInNodes implements AutoCloseable {
 
   /**
    * Serves the answers of an endpoint's agents and load balancers, and returns the endpoint's slot.
-   * The ports are fixed, so several clusters on one machine need a slot each.
+   * The ports are fixed, so several clusters on one machine need a slot each. Slot 0 stays free: a
+   * second endpoint gets it, and must not find the agents of another cluster there.
    */
   private int serve() throws IOException, InterruptedException {
     long end = System.nanoTime() + SLOT_LIMIT.toNanos();
-    for (int slot = 0; ; slot = (slot + 1) % PortSlot.COUNT) {
+    for (int slot = 1; ; slot = slot % (PortSlot.COUNT - 1) + 1) {
       try {
         for (int i = 1; i <= count; i++) {
           int node = i;

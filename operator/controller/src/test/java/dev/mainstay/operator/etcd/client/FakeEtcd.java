@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.client.pb.RangeResponse;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
 import dev.mainstay.operator.etcd.client.pb.StatusRequest;
 import dev.mainstay.operator.etcd.client.pb.StatusResponse;
+import dev.mainstay.operator.training.FreePorts;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
@@ -19,9 +20,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +67,7 @@ public final class FakeEtcd implements AutoCloseable {
   private final Map<Integer, Mode> modes = new ConcurrentHashMap<>();
 
   private FakeEtcd() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
+    port = FreePorts.next();
   }
 
   /** Starts the members 1 to n. The leader is cp-1. */

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.client;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.training.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,7 @@ import java.util.function.Function;
 /** Serves the metrics of the members of a {@link FakeEtcd} without TLS, all on the same port. */
 public final class FakeMetricsPort implements AutoCloseable {
   private final List<HttpServer> servers = new ArrayList<>();
-  private int port;
+  private final int port = FreePorts.next();
 
   /** Every member is connected with all others. */
   public FakeMetricsPort(int members) throws IOException {
@@ -25,7 +26,6 @@ public final class FakeMetricsPort implements AutoCloseable {
         }
       }
       servers.add(serve(FakeEtcd.host(i), port, _ -> page.toString()));
-      port = servers.getLast().getAddress().getPort();
     }
   }
 
