@@ -166,6 +166,21 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Several operators run in this JVM. With one thread for each core in the JDK's two
+             shared pools, they would wait for each other and lose their leases. The key stores
+             are only in memory, and encrypting them would take a quarter of the CPU time. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>
+            -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED
+            -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC
+            -Djdk.virtualThreadScheduler.parallelism=16
+            -Djava.util.concurrent.ForkJoinPool.common.parallelism=16
+            -Dkeystore.pkcs12.keyPbeIterationCount=1
+          </argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>

@@ -48,6 +48,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ public final class Main {
 
   private final Settings settings;
   private final Supplier<Config> api;
+  private final LongSupplier nanos;
   private final Clock clock = Clock.systemUTC();
   private final ObjectMapper json =
       new ObjectMapper()
@@ -90,13 +92,19 @@ public final class Main {
           () -> clock.millis() - ManagementFactory.getRuntimeMXBean().getStartTime(), registry);
   private volatile @Nullable Session session;
 
-  /** {@code api} says how to reach the API server; it is asked again for each session. */
-  Main(Settings settings, Supplier<Config> api) {
+  /**
+   * Creates a replica.
+   *
+   * @param api says how to reach the API server; it is asked again for each session
+   * @param nanos monotonic nanoseconds. The leader election does not use them
+   */
+  Main(Settings settings, Supplier<Config> api, LongSupplier nanos) {
     this.settings = settings;
     this.api = api;
+    this.nanos = nanos;
     targets = new Targets(settings.stateDir(), json);
-    var fetcher = new Fetcher(json, () -> targets.token().token(), System::nanoTime);
-    observer = new EndpointObserver(settings.node(), threads, fetcher, clock, System::nanoTime);
+    var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
+    observer = new EndpointObserver(settings.node(), threads, fetcher, clock, nanos);
     peers =
         new PeerTransitions(
             fetcher,
@@ -104,7 +112,7 @@ public final class Main {
             threads,
             settings.hostAddress().socket(settings.httpPort()),
             observer::changed);
-    surroundings = new Surroundings(threads, System::nanoTime, observer::changed);
+    surroundings = new Surroundings(threads, nanos, observer::changed);
     etcdMetrics =
         new MetricsPort(
             settings.etcdMetricsPort(),
@@ -117,14 +125,14 @@ public final class Main {
             etcdMetrics,
             () -> session != null,
             clock,
-            System::nanoTime,
+            nanos,
             STALE_AFTER,
             settings.node(),
             registry,
             new FaultTolerance(observer, clock),
             new EtcdMemory(settings.stateDir(), json, threads),
             settings.httpPort());
-    var agents = new Agents(() -> targets.token().token(), threads, System::nanoTime);
+    var agents = new Agents(() -> targets.token().token(), threads, nanos);
     knownPools = new KnownPools(agents);
     pools =
         settings
@@ -132,7 +140,7 @@ public final class Main {
             .map(
                 on ->
                     new PoolDependencies(
-                        on, agents, new PoolMetrics(registry), json, clock, System::nanoTime));
+                        on, agents, new PoolMetrics(registry), json, clock, nanos));
   }
 
   /** Exits with status 2 if an environment variable is missing or malformed. */
@@ -146,8 +154,9 @@ public final class Main {
       System.exit(2);
       return;
     }
-    var replica = new Main(settings, () -> Config.autoConfigure(null));
+    var replica = new Main(settings, () -> Config.autoConfigure(null), System::nanoTime);
     Runtime.getRuntime().addShutdownHook(new Thread(replica::shutdown, "shutdown"));
+    Thread.ofVirtual().name("heap").start(new Heap(replica.observer::calm)::watch);
     replica.run();
   }
 
@@ -155,7 +164,6 @@ public final class Main {
   void run() throws IOException, InterruptedException {
     boolean known = targets.load();
     watchTargets();
-    Thread.ofVirtual().name("heap").start(new Heap(observer::calm)::watch);
     try (HttpPages pages = pages()) {
       if (known) {
         readiness.reached();
@@ -226,7 +234,7 @@ public final class Main {
             events,
             json,
             clock,
-            System::nanoTime),
+            nanos),
         new EtcdTopologyReconciler(
             etcd,
             new Backups(

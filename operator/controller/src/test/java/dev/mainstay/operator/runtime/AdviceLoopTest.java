@@ -4,6 +4,7 @@ import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
 import static dev.mainstay.operator.runtime.OperatorLoop.ENDPOINTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.status.EndpointReason;
@@ -14,13 +15,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * A user does what {@code Stalled} says. The stand-in has no schema: {@code CrdGoldenTest} shows
  * that no rule refuses an edit as such, and {@code AdviceE2E} makes edits in a real cluster.
  */
+@Execution(CONCURRENT)
+@Order(1) // its cases are the longest
 class AdviceLoopTest {
   /** These need a human, too, but belong to other conditions. */
   private static final Set<EndpointReason> NEVER_STALL =
@@ -55,24 +62,26 @@ class AdviceLoopTest {
         EnumSet.range(EndpointReason.NOT_PAUSED, EndpointReason.CHECKING_SERVICE);
     reasons.removeAll(Set.of(EndpointReason.NOT_PAUSED, EndpointReason.CHECKING_SERVICE));
     reasons.removeAll(NEVER_STALL);
+    Stream<Mistake> grouped =
+        Stream.concat(EarlyMistakes.GROUPS.stream(), LateMistakes.GROUPS.stream())
+            .flatMap(group -> group.getPayload().stream());
 
     // Then
-    assertThat(
-            Stream.of(EarlyMistakes.ALL, List.of(EarlyMistakes.ONLY_IPV6), LateMistakes.ALL)
-                .flatMap(List::stream))
+    assertThat(Stream.concat(grouped, Stream.of(EarlyMistakes.ONLY_IPV6)))
         .extracting(Mistake::reason)
         .containsExactlyInAnyOrderElementsOf(reasons);
   }
 
   /** The resource is paused, so that no roll-out begins before the last mistake is corrected. */
-  @Test
-  void adviceLeadsToAFirstRollOut() {
+  @ParameterizedTest(name = "about {0}")
+  @FieldSource("dev.mainstay.operator.runtime.EarlyMistakes#GROUPS")
+  void adviceLeadsToAFirstRollOut(List<Mistake> mistakes) {
     // Given
     EarlyMistakes.prepare(user);
     loop.start();
 
     // When
-    for (Mistake mistake : EarlyMistakes.ALL) {
+    for (Mistake mistake : mistakes) {
       user.edit("'port': 8443, 'provider': 'HAProxyKeepalived'");
       follow(mistake, "False PausedByUser");
     }
@@ -82,15 +91,16 @@ class AdviceLoopTest {
     user.awaitServed();
   }
 
-  @Test
-  void adviceLeadsBackToAServedAddress() {
+  @ParameterizedTest(name = "about {0}")
+  @FieldSource("dev.mainstay.operator.runtime.LateMistakes#GROUPS")
+  void adviceLeadsBackToAServedAddress(List<Mistake> mistakes) {
     // Given
     EarlyMistakes.prepare(user);
     user.edit("'paused': false");
     startServing();
 
     // When, Then
-    LateMistakes.ALL.forEach(mistake -> follow(mistake, "True RolledOut"));
+    mistakes.forEach(mistake -> follow(mistake, "True RolledOut"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.ENDPOINTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,11 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * An endpoint with an address of each family. Loopback has one IPv6 address, so that is the virtual
  * IP. Only the agents' reports show who holds it: nothing answers there.
  */
+@Execution(CONCURRENT)
 class DualStackLoopTest {
   private final Set<String> withoutIpv6 = ConcurrentHashMap.newKeySet();
   private OperatorLoop loop;

@@ -4,17 +4,19 @@ import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.ENDPOINTS;
 import static dev.mainstay.operator.runtime.User.ADDRESS;
 import static dev.mainstay.operator.runtime.User.NODES;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Named;
 
 /** Mistakes that show before the first roll-out. All addresses are on loopback. */
 final class EarlyMistakes {
   private static final String FREE = vip(ADDRESS, "");
 
-  static final List<Mistake> ALL =
+  private static final List<Mistake> ADDRESSES =
       List.of(
           address(EndpointReason.ADDRESS_IS_A_NODES, "127.0.0.2", "Choose a free address"),
           address(EndpointReason.ADDRESS_IN_POD_RANGE, "127.1.0.7", "Choose a free address"),
@@ -32,7 +34,10 @@ final class EarlyMistakes {
               EndpointReason.PREFERRED_NODE_MISSING,
               vip("127.0.0.11", ", 'preferredNode': 'cp-9'"),
               "leave it out",
-              FREE),
+              FREE));
+
+  private static final List<Mistake> OTHERS =
+      List.of(
           Mistake.ofSpec(
               EndpointReason.PORT_TAKEN, "'port': 7443", "Choose another port", "'port': 8443"),
           Mistake.ofSpec(
@@ -60,7 +65,11 @@ final class EarlyMistakes {
           new Mistake(EndpointReason.NODES_SHARE_ADDRESS, "delete the Node", EarlyMistakes::twin),
           new Mistake(EndpointReason.NO_SLOT, "delete ds,cm -l", EarlyMistakes::leftovers));
 
-  /** Not in the list, because a paused resource does not stall for it. */
+  /** Each group is followed in a cluster of its own. */
+  static final List<Named<List<Mistake>>> GROUPS =
+      List.of(named("addresses", ADDRESSES), named("other fields and nodes", OTHERS));
+
+  /** Not in a group, because a paused resource does not stall for it. */
   static final Mistake ONLY_IPV6 =
       new Mistake(EndpointReason.SERVICE_NOT_IPV6, "remove the field", EarlyMistakes::onlyIpv6);
 

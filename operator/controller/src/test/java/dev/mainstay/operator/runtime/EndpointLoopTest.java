@@ -5,6 +5,7 @@ import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
 import static dev.mainstay.operator.runtime.OperatorLoop.ENDPOINTS;
 import static dev.mainstay.operator.runtime.OperatorLoop.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
@@ -16,12 +17,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator writes for a ControlPlaneEndpoint, from the first object to the last. */
+@Execution(CONCURRENT)
+@Order(2) // the change of provider takes long
 class EndpointLoopTest {
   private OperatorLoop loop;
 

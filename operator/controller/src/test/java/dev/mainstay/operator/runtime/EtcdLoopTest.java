@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import static dev.mainstay.operator.runtime.OperatorLoop.TOPOLOGIES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.training.Refusal;
@@ -11,10 +12,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator writes for an EtcdTopology with three members. */
+@Execution(CONCURRENT)
 class EtcdLoopTest {
   private static final String HEALTHY = "Normal EtcdTopology Healthy";
 

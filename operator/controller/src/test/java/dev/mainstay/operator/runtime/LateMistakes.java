@@ -7,13 +7,16 @@ import static dev.mainstay.operator.runtime.User.ADDRESS;
 import static dev.mainstay.operator.runtime.User.NODES;
 import static dev.mainstay.operator.runtime.User.SLICES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.status.EndpointReason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Named;
 
 /** Mistakes and faults while the address is served. Those of the Service depend on their order. */
 final class LateMistakes {
@@ -21,7 +24,7 @@ final class LateMistakes {
   private static final String SERVICE_ON = "'kubernetesService': 'VirtualIP'";
   private static final String SERVICE_OFF = "'kubernetesService': null";
 
-  static final List<Mistake> ALL =
+  private static final List<Mistake> ADDRESSES =
       List.of(
           Mistake.ofSpec(
               EndpointReason.CHANGE_WOULD_INTERRUPT,
@@ -30,11 +33,17 @@ final class LateMistakes {
               "'port': 8443"),
           new Mistake(
               EndpointReason.CLUSTER_NEEDS_ADDRESS, "Put the address back", LateMistakes::typo),
-          new Mistake(EndpointReason.NODE_USES_VIRTUAL_IP, "--node-ip", LateMistakes::nodeIp),
+          new Mistake(EndpointReason.NODE_USES_VIRTUAL_IP, "--node-ip", LateMistakes::nodeIp));
+
+  private static final List<Mistake> NODES_AND_PODS =
+      List.of(
           new Mistake(EndpointReason.CONFIGURATION_REFUSED, "make room", LateMistakes::fullDisk),
           new Mistake(EndpointReason.POD_REFUSED, "Label namespace", LateMistakes::podSecurity),
           new Mistake(EndpointReason.POD_NOT_READY, "correct spec or node", LateMistakes::crash),
-          new Mistake(EndpointReason.SWITCHOVER_FAILED, "uncordon cp-1", LateMistakes::cordon),
+          new Mistake(EndpointReason.SWITCHOVER_FAILED, "uncordon cp-1", LateMistakes::cordon));
+
+  private static final List<Mistake> SERVICE =
+      List.of(
           new Mistake(EndpointReason.SERVICE_NOT_IPV4, "remove the field", LateMistakes::ipv6),
           new Mistake(EndpointReason.SERVICE_TAKEN, "Remove the field", LateMistakes::taken),
           new Mistake(
@@ -47,6 +56,13 @@ final class LateMistakes {
               EndpointReason.SERVICE_WRITE_FORBIDDEN,
               "kubernetesService.enabled=true",
               user -> user.loop().refuse(Integer.MAX_VALUE, "GET", "endpoints", 403)::close));
+
+  /** Each group is followed in a cluster of its own. */
+  static final List<Named<List<Mistake>>> GROUPS =
+      List.of(
+          named("the Service", SERVICE),
+          named("addresses", ADDRESSES),
+          named("nodes and pods", NODES_AND_PODS));
 
   private LateMistakes() {}
 
@@ -91,9 +107,11 @@ final class LateMistakes {
     return () -> objects.put(PODS, pod);
   }
 
-  /** Takes two minutes, because only then a pod counts as overdue. */
+  /** A pod counts as overdue only after two minutes. */
   private static Runnable crash(User user) {
     podIsReady(user, "False");
+    user.loop()
+        .skip(Duration.ofMinutes(2), () -> user.assertCondition("Stalled", "True PodNotReady", ""));
     return () -> podIsReady(user, "True");
   }
 
@@ -125,14 +143,20 @@ final class LateMistakes {
     user.patch(SLICES, "kubernetes", "{'addressType': 'IPv4'}");
     user.patch(ENDPOINTS, "elder", "{'spec': {" + SERVICE_ON + "}}");
     user.edit(SERVICE_ON);
-    return () -> user.patch(ENDPOINTS, "elder", "{'spec': {" + SERVICE_OFF + "}}");
+    return () -> {
+      user.patch(ENDPOINTS, "elder", "{'spec': {" + SERVICE_OFF + "}}");
+      user.skipQuietTime();
+    };
   }
 
   /** The stand-in etcd has the wrong port, so no other program of the machine is asked. */
   private static Runnable port(User user) {
     JsonNode etcd = user.loop().objects().get(OperatorLoop.TOPOLOGIES, "main").orElseThrow();
     user.loop().restart(Map.of("MAINSTAY_API_PORT", etcd.at("/spec/stacked/clientPort").asText()));
-    return () -> user.loop().restart(Map.of());
+    return () -> {
+      user.loop().restart(Map.of());
+      user.skipQuietTime();
+    };
   }
 
   /** An API server writes again and again, and drops Mainstay's label each time. */
@@ -143,7 +167,10 @@ final class LateMistakes {
               sliceLeadsTo(user, "{'addresses': ['127.0.0.1']}");
               user.assertCondition("Stalled", "True APIServerWritesService", "");
             });
-    return () -> sliceLeadsTo(user, "");
+    return () -> {
+      sliceLeadsTo(user, "");
+      user.skipQuietTime();
+    };
   }
 
   private static void sliceLeadsTo(User user, String endpoints) {

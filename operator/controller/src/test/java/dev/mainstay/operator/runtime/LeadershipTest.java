@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.mainstay.operator.training.StandInApi;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -30,10 +31,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Replicas, each with its own client, compete for one lease in the stand-in API server. */
+@Execution(CONCURRENT)
+@Order(Integer.MAX_VALUE) // the lease has its real times, and a JVM that has just started is slow
 class LeadershipTest {
   private static final String NAMESPACE = "mainstay-system";
 

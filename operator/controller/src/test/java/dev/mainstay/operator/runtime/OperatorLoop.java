@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +47,7 @@ final class OperatorLoop implements AutoCloseable {
 
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();
+  private final AtomicLong skipped = new AtomicLong();
   private Settings settings;
   private Main operator;
   private Thread thread;
@@ -68,7 +70,7 @@ final class OperatorLoop implements AutoCloseable {
             .withCaCertFile(environment.get("KUBERNETES_CERTS_CA_FILE"))
             .build();
     settings = Settings.from(environment);
-    operator = new Main(settings, () -> api);
+    operator = new Main(settings, () -> api, () -> System.nanoTime() + skipped.get());
     thread = new Thread(this::run, "operator");
   }
 
@@ -138,7 +140,23 @@ final class OperatorLoop implements AutoCloseable {
 
   /** Repeats the assertion until it holds. */
   void eventually(Runnable assertion) {
-    await().atMost(LIMIT).pollInterval(Duration.ofMillis(50)).untilAsserted(assertion::run);
+    await().atMost(LIMIT).pollInterval(Duration.ofMillis(100)).untilAsserted(assertion::run);
+  }
+
+  /**
+   * Repeats the assertion until it holds, and meanwhile advances the operator's monotonic clock by
+   * {@code time} each second. Once would not be enough, because a test cannot see when the operator
+   * begins to measure. The wall clock stays real, so the nodes' reports stay fresh.
+   */
+  void skip(Duration time, Runnable assertion) {
+    long before = skipped.get();
+    long start = System.nanoTime();
+    eventually(
+        () -> {
+          long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+          skipped.set(before + time.multipliedBy(seconds).toNanos());
+          assertion.run();
+        });
   }
 
   /** Status and reason by type, of the resource named {@code main}. */

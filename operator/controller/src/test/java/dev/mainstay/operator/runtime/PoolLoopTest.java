@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.mainstay.operator.endpoint.LocalServer;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -18,11 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * A pool from its creation to its deletion, in the whole operator. Its only node is cp-1, whose
  * agent runs each configuration at once and holds each address in use.
  */
+@Execution(CONCURRENT)
 class PoolLoopTest {
   private static final String POOLS = "/apis/mainstay.dev/v1alpha1/addresspools";
   private static final String SERVICES = "/api/v1/namespaces/default/services";

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.ENDPOINTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.training.Refusal;
@@ -13,12 +14,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * What the operator writes for {@code spec.kubernetesService}. The endpoint has port 8443. The
  * tests write what an API server's endpoint reconciler would; {@code KubernetesServiceE2E} has a
  * real one.
  */
+@Execution(CONCURRENT)
 class ServiceLoopTest {
   private static final String SLICES =
       "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
@@ -79,7 +82,7 @@ class ServiceLoopTest {
     lastApiServerStops();
 
     // Then
-    loop.awaitCondition(ENDPOINTS, CONDITION, "True ServiceLeadsToVirtualIP");
+    new User(loop).skipQuietTime();
     assertThat(whileItWrites).doesNotContain(VIRTUAL_IP);
     assertThat(bridge).containsExactly(VIRTUAL_IP);
     assertThat(loop.names(SLICES)).containsExactly("kubernetes");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -83,6 +84,13 @@ record User(OperatorLoop loop) {
               assertThat(condition.path("observedGeneration").asLong())
                   .isEqualTo(endpoint.at("/metadata/generation").asLong());
             });
+  }
+
+  /** Skips the time in which the operator looks whether an API server still writes the Service. */
+  void skipQuietTime() {
+    loop.skip(
+        Duration.ofSeconds(20),
+        () -> assertCondition("ServiceUsesEndpoint", "True ServiceLeadsToVirtualIP", ""));
   }
 
   void awaitServed() {

@@ -2,12 +2,15 @@ package dev.mainstay.operator.runtime;
 
 import static dev.mainstay.operator.runtime.OperatorLoop.TOPOLOGIES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Every Node may run a member of etcd, but the file on disk must not grow with the cluster. */
+@Execution(CONCURRENT)
 class WorkersLoopTest {
   @Test
   void workerIsMatchedButNotKeptOnDisk(@TempDir Path folder) throws Exception {

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A server on the loopback device answers as HAProxy does. */
 @Timeout(60)
+@Isolated("the code under test has short timeouts")
 class AnswerPortTest {
   private static final byte[] ANSWER =
       "HTTP/1.1 200 OK\r\ncontent-length: 7\r\n\r\ncp-1 3\n".getBytes(StandardCharsets.US_ASCII);

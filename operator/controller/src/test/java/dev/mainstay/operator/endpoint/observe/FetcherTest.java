@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the code under test has short timeouts")
 class FetcherTest {
   private final Fetcher fetcher = new Fetcher(new ObjectMapper(), () -> "t", System::nanoTime);
 

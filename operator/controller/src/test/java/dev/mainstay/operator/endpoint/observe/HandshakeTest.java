@@ -15,7 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the code under test has short timeouts")
 class HandshakeTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

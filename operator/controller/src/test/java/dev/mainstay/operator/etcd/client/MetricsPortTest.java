@@ -12,8 +12,10 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Member 1 and a replica run on 127.0.0.1. Member 2 is on another machine. */
+@Isolated("the code under test has short timeouts")
 class MetricsPortTest {
   private static final String NODE = FakeEtcd.host(1);
   private static final String ELSEWHERE = FakeEtcd.host(2);

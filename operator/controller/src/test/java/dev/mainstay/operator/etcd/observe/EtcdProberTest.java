@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.Health;
@@ -37,11 +38,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs rounds against real TLS servers. Only members that do not answer take time. */
 @Timeout(300)
+@Execution(CONCURRENT)
 class EtcdProberTest {
   /** Timeout for members that answer. The first TLS handshakes take seconds on a busy machine. */
   private static final ProbeTimes PATIENT = times(Duration.ofSeconds(30));
