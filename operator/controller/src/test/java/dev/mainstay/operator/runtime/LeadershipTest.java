@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.mainstay.operator.training.StandInApi;
@@ -208,7 +209,10 @@ class LeadershipTest {
   void replicaThatDoesNotLeadNoticesHangingServer() {
     // Given
     writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
+    methods.clear();
     Leadership follower = candidate("a", () -> () -> {});
+    // The first request has a TLS handshake. Its late answer would restart the replica's timer.
+    await().atMost(Duration.ofMinutes(1)).until(() -> methods.size() > 1);
     assertThat(follower.lost()).isFalse();
 
     // When
