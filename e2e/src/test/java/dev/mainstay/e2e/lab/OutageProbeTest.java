@@ -56,7 +56,7 @@ class OutageProbeTest {
   @Test
   void countsNoFailureWhileServerAnswers() {
     // Given
-    try (OutageProbe probe = probe().patient().start()) {
+    try (OutageProbe probe = probe()) {
 
       // When
       Waiting.sleep(Duration.ofMillis(500));
@@ -72,7 +72,7 @@ class OutageProbeTest {
   @Test
   void measuresOutageOfRestartedServer() throws Exception {
     // Given
-    try (OutageProbe probe = probe().start()) {
+    try (OutageProbe probe = probe()) {
 
       // When
       server.stop(0);
@@ -92,7 +92,7 @@ class OutageProbeTest {
   @Test
   void attemptFailsAfterTimeout() {
     // Given
-    try (OutageProbe probe = probe().start()) {
+    try (OutageProbe probe = probe()) {
 
       // When
       delayMillis.set(5_000);
@@ -110,7 +110,7 @@ class OutageProbeTest {
   @Test
   void takesAnotherStatusThan200ForAFailure() {
     // Given
-    try (OutageProbe probe = probe().patient().start()) {
+    try (OutageProbe probe = probe()) {
 
       // When
       status.set(500);
@@ -122,11 +122,10 @@ class OutageProbeTest {
     }
   }
 
-  /** Other tests run beside this one, so the machine may never become calm. */
-  private OutageProbe.Builder probe() {
+  private OutageProbe probe() {
     return OutageProbe.to("127.0.0.1", port)
         .every(Duration.ofMillis(20))
         .timeout(Duration.ofMillis(400))
-        .calmLimit(Duration.ofMillis(300));
+        .start();
   }
 }

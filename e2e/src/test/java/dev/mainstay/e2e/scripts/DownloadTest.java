@@ -98,7 +98,7 @@ class DownloadTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"kubernetes-helm=1.2.3, conda", "kubernetes-helm=1.2.4, release"})
+  @CsvSource({"kubernetes-helm==1.2.3, conda", "kubernetes-helm==1.2.4, release"})
   void condaForgeComesFirstIfItHasTheVersion(String offered, String source) throws Exception {
     // When
     ExecResult result =
