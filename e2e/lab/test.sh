@@ -58,6 +58,6 @@ if [[ ${1:-} == --scenarios ]]; then
 else
   export MAVEN_ARGS="${MAVEN_ARGS:-} $*"
   phase "format, linters and tests without Docker" make --no-print-directory verify
-  phase "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e,!e2e/bench' test -Dgroups=daemons
+  phase "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
   phase "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi

@@ -15,10 +15,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a TLS server on the loopback address. So it does not test ARP or the move of an address. */
+@Tag("daemons") // the probe needs a calm machine, and make verify compiles beside its tests
 class OutageProbeTest {
   private static SSLContext tls;
 
