@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs in the machine of make test-vm, as an ordinary user: one lab node, kubeadm init, the chart, and a virtual IP.
-# The lab's Java programs have time limits that an emulated CPU cannot keep, so this script starts the node itself.
+# The machine has no JDK and no network, so this script starts the node without the lab's Java programs.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -8,14 +8,14 @@ set -euo pipefail
 ADDRESS=172.30.0.11
 VIP=172.30.0.100
 
-on_node() { timeout 1800 docker exec --interactive cp-1 "$@"; }
+on_node() { timeout 600 docker exec --interactive cp-1 "$@"; }
 
 # await SECONDS COMMAND...
 await() {
   local end=$((SECONDS + $1))
   until "${@:2}"; do
     ((SECONDS < end)) || return 1
-    sleep 10
+    sleep 2
   done
 }
 
@@ -47,7 +47,7 @@ start_node() {
   docker cp nodes cp-1:/etc/lab/
   docker cp helm cp-1:/
   docker start cp-1
-  await 900 on_node test -e /run/lab-ready
+  await 300 on_node test -e /run/lab-ready
   on_node ctr -n k8s.io images import - <images/mainstay.tar
 }
 
@@ -62,7 +62,7 @@ spec:
   healthCheck: {timeoutMillis: 30000}
   loadBalancer: {timeouts: {connectMillis: 10000}}
 YAML
-  on_node kubectl wait --for=condition=Ready --timeout=15m controlplaneendpoint/main
+  on_node kubectl wait --for=condition=Ready --timeout=5m controlplaneendpoint/main
 }
 
 virtual_ip_answers() { [[ $(curl --silent --max-time 20 --cacert ca.crt "https://$VIP:6443/livez") == ok ]]; }
@@ -77,14 +77,14 @@ trap explain_failure EXIT
 
 check_machine
 follow_preflight
-step "load the node's image" timeout 1800 docker load --input images/node.tar
+step "load the node's image" timeout 600 docker load --input images/node.tar
 step "start the node" start_node
-step "kubeadm init" on_node env "LAB_ADDRESS=$ADDRESS" "LAB_SANS=$VIP" LAB_TIMEOUT=20m lab-kubeadm init
+step "kubeadm init" on_node env "LAB_ADDRESS=$ADDRESS" "LAB_SANS=$VIP" lab-kubeadm init
 step "helm install" on_node helm install mainstay /helm/mainstay --namespace mainstay-system --create-namespace \
-  --wait --timeout 15m
+  --wait --timeout 5m
 docker cp cp-1:/etc/kubernetes/pki/ca.crt .
 ! virtual_ip_answers || die 1 "$VIP answers before Mainstay has it"
 step "create the endpoint" create_endpoint
-step "ask the API at $VIP from outside the node" await 300 virtual_ip_answers
+step "ask the API at $VIP from outside the node" await 60 virtual_ip_answers
 on_node kubectl get cpep,pods --all-namespaces
 say PASSED

@@ -23,7 +23,7 @@ docker save -o "$out/images/node.tar" mainstay/lab-node:dev
 docker save -o "$out/images/mainstay.tar" mainstay/mainstay:dev
 tar -c e2e/lab operator/images helm -C "$out" images | docker cp - "$vm:/guest/home/tester"
 
-say "booting; the times of the next lines count from the boot"
+say "booting; the next lines have the times of the machine's clock, which is slowed down"
 docker start "$vm" >/dev/null
 timeout --foreground 90m docker logs --follow "$vm" 2>&1 | tee "$out/test.log" || say "the machine did not end within 90 minutes"
 grep -q '] PASSED' "$out/test.log" || die 1 "the test in the machine FAILED; test.log and console.log are in $out"
