@@ -173,7 +173,7 @@
         <configuration>
           <argLine>
             -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED
-            -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC
+            -XX:+UseSerialGC -Xms512m
             -Djdk.virtualThreadScheduler.parallelism=16
             -Djava.util.concurrent.ForkJoinPool.common.parallelism=16
             -Dkeystore.pkcs12.keyPbeIterationCount=1
