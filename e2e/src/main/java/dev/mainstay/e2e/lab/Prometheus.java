@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -40,7 +41,9 @@ public final class Prometheus implements AutoCloseable {
             .exec()
             .getId();
     try {
-      files.forEach((name, text) -> LabDocker.write(id, "/check/" + name, text));
+      Map<String, String> byPath = new HashMap<>();
+      files.forEach((name, text) -> byPath.put("/check/" + name, text));
+      LabDocker.write(id, byPath);
       LabDocker.client().startContainerCmd(id).exec();
       List<String> command = new ArrayList<>(List.of("promtool"));
       command.addAll(List.of(words));

@@ -11,6 +11,8 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,15 +42,16 @@ class AlertCasesIT {
     // Given
     JsonNode rules =
         Chart.one(Chart.render(Map.of("alerts.enabled", true)), "PrometheusRule").path("spec");
-    Map<String, String> files =
-        Map.of(
-            "rules.yaml",
-            Chart.YAML.writeValueAsString(rules),
-            "tests.yaml",
-            Chart.YAML.writeValueAsString(tests()));
+    Map<String, String> files = new HashMap<>();
+    List<String> command = new ArrayList<>(List.of("test", "rules"));
+    for (String alert : new TreeSet<>(rules.findValuesAsText("alert"))) {
+      files.put(alert + ".rules", Chart.YAML.writeValueAsString(only(alert, rules)));
+      files.put(alert + ".tests", Chart.YAML.writeValueAsString(tests(alert)));
+      command.add(alert + ".tests");
+    }
 
     // When
-    ExecResult result = Prometheus.promtool(files, "test", "rules", "tests.yaml");
+    ExecResult result = Prometheus.promtool(files, command.toArray(String[]::new));
 
     // Then
     assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
@@ -76,16 +79,27 @@ class AlertCasesIT {
         .toList();
   }
 
-  private static JsonNode tests() throws IOException {
+  /** promtool evaluates every rule of a file for every case, which takes over a minute. */
+  private static JsonNode only(String alert, JsonNode rules) {
+    JsonNode copy = rules.deepCopy();
+    for (JsonNode group : copy.path("groups")) {
+      group.withArrayProperty("rules").removeIf(rule -> !rule.path("alert").asText().equals(alert));
+    }
+    return copy;
+  }
+
+  private static JsonNode tests(String alert) throws IOException {
     ObjectNode root = Chart.YAML.createObjectNode();
-    root.putArray("rule_files").add("rules.yaml");
+    root.putArray("rule_files").add(alert + ".rules");
     root.put("evaluation_interval", "15s");
     ArrayNode tests = root.putArray("tests");
     ObjectNode test = Chart.YAML.createObjectNode();
     for (String line : Files.readAllLines(Path.of(CASES))) {
       if (line.startsWith("Mainstay")) {
         test = test(line.split(" ", 2)[0], line.endsWith(" fires"));
-        tests.add(test);
+        if (line.startsWith(alert + " ")) {
+          tests.add(test);
+        }
       } else if (!line.isBlank() && !line.startsWith("#")) {
         int gap = line.indexOf("  ");
         ((ArrayNode) test.path("input_series"))
