@@ -58,6 +58,8 @@ if [[ ${1:-} == --scenarios ]]; then
 else
   export MAVEN_ARGS="${MAVEN_ARGS:-} $*"
   phase "format, linters and tests without Docker" make --no-print-directory verify
+  # All is compiled now. Maven would compile it again, because each call writes the CRDs anew.
+  MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
   phase "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
   phase "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi
