@@ -65,6 +65,8 @@ check_subnet() {
   taken=$(ask_engine network inspect -f '{{range .IPAM.Config}}{{.Subnet}} {{end}}' $(ask_engine network ls -q)) || true
   routes=$(limit 2 ip -4 route show table all 2>/dev/null) ||
     warn "'ip route' does not work here, so the lab's subnet is not compared with this machine's routes."
+  # An engine that is stopped, or slow, names no networks, but its bridges are there.
+  [[ -n $taken ]] || taken=$(sed -nE 's/^([0-9./]+) dev (docker0|br-[0-9a-f]{12}) .*/\1/p' <<<"$routes")
   if ! [[ $wanted =~ $form ]]; then
     problem "MAINSTAY_SUBNET is \"$wanted\", which is no IPv4 /24." "$(subnet_remedy "$taken" "$routes")"
   elif ! subnet=$(subnet_of_lab "$wanted" "$taken"); then

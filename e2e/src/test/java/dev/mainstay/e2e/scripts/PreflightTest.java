@@ -25,6 +25,7 @@ class PreflightTest {
           lab   | cgroup tmpfs; inotify instances 128
           lab   | has_image mainstay/lab-node:dev amd64; FREE_GIB=4
           lab   | NETWORKS=172.30.0.0/24 ROUTE="172.30.0.0/24 dev br-1"
+          test  | ID=0 ERROR=down ROUTE="172.30.0.0/24 dev br-0123456789ab linkdown"
           lab   | ROUTE="128.0.0.0/1 via 10.8.0.1 dev tun0"
           lab   | ROUTE="172.30.0.0/24 dev tun0" MAINSTAY_SUBNET=172.29.0.0/24
           lab   | DOCKER_HOST=tcp://127.0.0.1:2375
