@@ -147,6 +147,7 @@ store_and_checks() {
 }
 
 prometheus() { build mainstay/lab-prometheus:dev prometheus; }
+old_nft() { build mainstay/lab-old-nft:dev old-nft; }
 
 site_files
 case $1 in
@@ -161,7 +162,7 @@ case $1 in
     [[ ${2:-} =~ ^1\.[0-9]+\.[0-9]+$ ]] || die 2 "\"${2:-}\" is no version of Kubernetes. Name one like 1.31.14."
     nodes "$2"
     ;;
-  test-tools) side_by_side store_and_checks prometheus ;;
+  test-tools) side_by_side store_and_checks prometheus old_nft ;;
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;
   browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
   kube-vip | peers | service-peers)

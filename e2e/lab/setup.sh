@@ -3,7 +3,7 @@
 #   engine  a Docker engine: found, or Debian's installed and started (root); else exit 3 with what is missing
 #   base    debian:trixie-slim, the only base image: present, pulled, or made with debootstrap
 #   nodes   Kubernetes, etcd, Helm and crictl, downloaded or else built; the node image; their programs for the host
-#   test-tools  what only tests need: an S3 server, age, Prometheus, and the checkers of scripts and workflows
+#   test-tools  what only tests need: an S3 server, age, Prometheus, Debian 12's nft, and the checkers of scripts and workflows
 #   images  nodes and test-tools
 #   toolbox the container with JDK 25, for machines that have none (run.sh builds it when needed)
 #   kube-vip  kube-vip from its Go module, for the provider KubeVip
