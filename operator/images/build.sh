@@ -34,6 +34,7 @@ cp "$backup" "$staged/backup/mainstay-backup.jar"
 tests=$here/../controller/src/test training=$staged/training/src/test
 mkdir -p "$training/java" "$training/resources"
 cp "$tests"/java/dev/mainstay/operator/training/*.java \
+  "$here"/../protocol/src/test/java/dev/mainstay/operator/testing/FreePorts.java \
   "$tests"/java/dev/mainstay/operator/etcd/client/{FakeEtcd,FakeMetrics,FakeMetricsPort,TestTls}.java "$training/java/"
 cp -r "$tests/resources/etcd-tls" "$training/resources/"
 build "$image" "$staged"

@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The package "testing" also serves the tests of agent and operator. -->
+        <!-- The package "testing" also serves the tests of the other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

@@ -37,9 +37,10 @@ macos() {
 # Sources, a Maven that copies them into its jars, and no JDK.
 sources() {
   local tests=operator/controller/src/test/java/dev/mainstay/operator
+  local shared=operator/protocol/src/test/java/dev/mainstay/operator/testing
   mkdir -p .mvn {crds,operator/{agent,backup,controller}}/src/main $tests/{training,etcd/client}
-  mkdir -p operator/controller/src/test/resources/etcd-tls
-  touch {.,crds,operator/{agent,backup,controller}}/pom.xml $tests/training/Run.java
+  mkdir -p operator/controller/src/test/resources/etcd-tls $shared
+  touch {.,crds,operator/{agent,backup,controller}}/pom.xml $tests/training/Run.java $shared/FreePorts.java
   touch $tests/etcd/client/{FakeEtcd,FakeMetrics,FakeMetricsPort,TestTls}.java "$HOME/ca.crt"
   export SSL_CERT_FILE=$HOME/ca.crt
   echo library-1 >pom.xml

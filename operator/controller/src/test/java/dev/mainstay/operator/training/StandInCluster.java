@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeMetricsPort;
 import dev.mainstay.operator.etcd.client.TestTls;
+import dev.mainstay.operator.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

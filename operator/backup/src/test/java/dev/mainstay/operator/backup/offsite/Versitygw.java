@@ -3,9 +3,9 @@ package dev.mainstay.operator.backup.offsite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.mainstay.operator.backup.FreePorts;
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.testing.FreePorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ final class Versitygw implements AutoCloseable {
       throws IOException {
     var program = LabPrograms.path("versitygw").toString();
     data = Files.createDirectories(folder.resolve("data"));
-    int port = FreePorts.next(address);
+    int port = FreePorts.next();
     endpoint = scheme + "://" + address.withPort(port);
     var command = new ArrayList<>(List.of(program, "--port", address.withPort(port)));
     command.addAll(List.of("--access", NodeFixture.ACCESS_KEY, "--secret", NodeFixture.SECRET_KEY));

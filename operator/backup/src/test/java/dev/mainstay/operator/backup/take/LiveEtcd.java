@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.mainstay.operator.backup.FreePorts;
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.etcd.Etcdctl;
 import dev.mainstay.operator.backup.etcd.KeyText;
@@ -12,6 +11,7 @@ import dev.mainstay.operator.backup.etcd.Programs;
 import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +108,6 @@ final class LiveEtcd implements AutoCloseable {
   }
 
   private static String freeUrl(IpAddress address) throws IOException {
-    return "http://" + address.withPort(FreePorts.next(address));
+    return "http://" + address.withPort(FreePorts.next());
   }
 }

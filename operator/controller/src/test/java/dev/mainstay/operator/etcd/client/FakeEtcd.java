@@ -10,7 +10,7 @@ import dev.mainstay.operator.etcd.client.pb.RangeResponse;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
 import dev.mainstay.operator.etcd.client.pb.StatusRequest;
 import dev.mainstay.operator.etcd.client.pb.StatusResponse;
-import dev.mainstay.operator.training.FreePorts;
+import dev.mainstay.operator.testing.FreePorts;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;

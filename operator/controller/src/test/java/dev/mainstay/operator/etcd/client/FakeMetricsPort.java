@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.client;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.mainstay.operator.training.FreePorts;
+import dev.mainstay.operator.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.mainstay.operator.training;
+package dev.mainstay.operator.testing;
 
 import java.io.IOException;
 import java.net.BindException;
