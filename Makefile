@@ -50,7 +50,7 @@ e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with a
 		-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
 verify: ## format, linters, and the tests that need no Docker
-	@bash $(LAB)/run.sh ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons
+	@bash $(LAB)/preflight.sh verify && bash $(LAB)/run.sh ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons
 
 demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch, new connections and a Service waited
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.demo.DemoMain

@@ -3,7 +3,7 @@
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-mapfile -t containers < <(docker ps -aq --filter label=dev.mainstay.lab)
+mapfile -t containers < <(docker ps -aq --filter label=dev.mainstay.lab && docker ps -aq --filter label=dev.mainstay.vm)
 ((${#containers[@]} == 0)) || docker rm -fv "${containers[@]}" >/dev/null
 mapfile -t networks < <(docker network ls -q --filter label=dev.mainstay.lab)
 ((${#networks[@]} == 0)) || docker network rm "${networks[@]}" >/dev/null

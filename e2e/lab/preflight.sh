@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# preflight.sh image|lab|test: checks in a few seconds all that a command will need, and changes nothing. It names every
+# preflight.sh PURPOSE: checks in a few seconds all that a command will need, and changes nothing. It names every
 # problem with its remedy, and then exits with 3.
-#   image  make images, push and bundle; also on macOS
-#   lab    the demo and the benchmarks
-#   test   the lab, and the programs that tests start
+#   image   make images, push and bundle; also on macOS
+#   verify  the programs that tests start, and Docker only if there is no JDK
+#   lab     the demo and the benchmarks
+#   test    the lab, and the programs that tests start
 set -euo pipefail
 # shellcheck source=/dev/null
 {
@@ -14,7 +15,7 @@ set -euo pipefail
 }
 
 purpose=${1:-}
-[[ $purpose =~ ^(image|lab|test)$ ]] || die 2 "Name what preflight.sh shall check: image, lab or test."
+[[ $purpose =~ ^(image|verify|lab|test)$ ]] || die 2 "Name what preflight.sh shall check: image, verify, lab or test."
 proc=${MAINSTAY_PROC:-/proc}
 system=$(uname -s)
 problems=""
@@ -38,7 +39,7 @@ install_command() {
 }
 
 check_system() {
-  if [[ $purpose != image && $system != Linux ]]; then
+  if [[ $purpose =~ lab|test && $system != Linux ]]; then
     problem "The lab needs Linux, and this is $system." "Run this in a Linux machine with 8 GiB of memory, which may be virtual."
   fi
   [[ -w $ROOT && (! -e $ROOT/e2e/target || -w $ROOT/e2e/target) ]] ||
@@ -50,7 +51,7 @@ check_programs() {
   command -v shasum >/dev/null || needed+=(sha256sum:coreutils)
   if [[ $purpose != image && $system == Linux ]]; then needed+=(gzip timeout:coreutils); fi
   # Without a JDK the tests run in the toolbox, which has these.
-  if [[ $purpose == test ]] && bash "$LAB/jdk.sh" >/dev/null; then needed+=(curl flock:util-linux git openssl); fi
+  if [[ $purpose =~ verify|test ]] && bash "$LAB/jdk.sh" >/dev/null; then needed+=(curl flock:util-linux git openssl); fi
   for entry in "${needed[@]}"; do
     command -v "${entry%:*}" >/dev/null || problem "The program ${entry%:*} is missing." "$(install_command "${entry#*:}")"
   done
@@ -60,7 +61,7 @@ check_architecture() {
   local error
   if ! error=$(check_platform 2>&1); then
     problem "${error%%. Set*}." "Set${error#*. Set}"
-  elif [[ $purpose != image && $engine_kind != none ]] && platform_is_foreign; then
+  elif [[ $purpose =~ lab|test && $engine_kind != none ]] && platform_is_foreign; then
     problem "The lab runs only images of this machine's architecture." "unset PLATFORM DOCKER_DEFAULT_PLATFORM"
   fi
 }
@@ -89,7 +90,6 @@ check_disk() {
 # check_disks IMAGE GIB-WITHOUT-IT GIB-WITH-IT
 check_disks() {
   local gib=$2
-  check_disk "$ROOT" 1 "Free some space there, or move the checkout to another disk."
   # The disk of another machine cannot be seen from here.
   [[ $system == Linux && $engine_kind != remote && $engine_kind != desktop ]] || return 0
   if ask_engine image inspect "$1" >/dev/null; then gib=$3; fi
@@ -106,13 +106,16 @@ check_inotify() {
 
 check_system
 check_programs
-find_engine
-check_architecture
+check_disk "$ROOT" 1 "Free some space there, or move the checkout to another disk."
+if [[ $purpose != verify ]] || ! bash "$LAB/jdk.sh" >/dev/null; then
+  find_engine
+  check_architecture
+fi
 if [[ $purpose == image ]]; then
   check_engine_for_image
   check_memory 2
   check_disks mainstay/mainstay:dev 3 1
-elif [[ $system == Linux ]]; then
+elif [[ $purpose != verify && $system == Linux ]]; then
   check_engine_for_lab
   check_memory 8
   check_disks mainstay/lab-node:dev 12 3

@@ -17,6 +17,7 @@ fi
 
 docker image inspect mainstay/toolbox:dev >/dev/null 2>&1 ||
   say "no JDK 25 on this machine: using a container with Debian's openjdk-25"
+bash "$LAB/setup.sh" engine
 bash "$LAB/setup.sh" toolbox
 
 # With SELinux, or with remapped users, the container could use neither the checkout nor the engine's socket.

@@ -51,14 +51,14 @@ switch_demo_off
 
 main_parts=(checks story)
 export MAINSTAY_E2E=required
-phase "programs and images" bash "$LAB/prepare.sh" test-tools
+phase "programs and images" bash "$LAB/prepare.sh" --checked test-tools
 if [[ ${1:-} == --scenarios ]]; then
   export MAVEN_ARGS="${MAVEN_ARGS:-} ${*:2}"
   phase "the other quick scenarios" bash "$LAB/parts.sh" --quick-except "${main_parts[@]}"
 else
   export MAVEN_ARGS="${MAVEN_ARGS:-} $*"
   phase "format, linters and tests without Docker" make --no-print-directory verify
-  # All is compiled now. Maven would compile it again, because each call writes the CRDs anew.
+  # All is compiled now, but Maven's incremental check would compile it again.
   MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
   phase "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
   phase "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"

@@ -29,6 +29,7 @@ class PreflightTest {
           lab   | ROUTE="128.0.0.0/1 via 10.8.0.1 dev tun0"
           lab   | ROUTE="172.30.0.0/24 dev tun0" MAINSTAY_SUBNET=172.29.0.0/24
           lab   | DOCKER_HOST=tcp://127.0.0.1:2375
+          verify| without docker; echo >e2e/lab/jdk.sh; for p in curl flock git openssl; do fake $p :; done
           image | macos; PLATFORM=linux/amd64
           image | ENGINE=name=rootless MIB=1950 FREE_GIB=4; inotify instances 1
           """)
@@ -45,6 +46,8 @@ class PreflightTest {
           image | macos; without docker                   | not installed     | Docker Desktop
           image | macos; ERROR=down                       | No Docker engine  | open -a Docker
           test  | echo true >e2e/lab/jdk.sh               | openssl is        | apt-get install openssl
+          verify| echo true >e2e/lab/jdk.sh               | git is missing    | apt-get install git
+          verify| without docker                          | not installed     | apt-get install docker.io
           image | without find                            | find is missing   | apt-get install findutils
           image | without docker                          | not installed     | apt-get install docker.io
           image | ID=0; without docker apt-get            | not installed     | engine/install
