@@ -12,7 +12,7 @@ set -euo pipefail
 cd "$ROOT"
 STATE=e2e/target/parts
 REPORTS=e2e/target/failsafe-reports
-PRODUCT=(pom.xml crds operator helm gitops ':!*/src/test/*' ':!operator/golden' ':!*.md')
+PRODUCT=(pom.xml crds operator helm gitops support ':!*/src/test/*' ':!operator/golden' ':!*.md')
 # The image's AOT cache is made by a program that lies among the tests.
 TRAINING='operator/*/training/*'
 
