@@ -70,14 +70,15 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
  && find /opt/java -name 'classes*.jsa' ! -name classes.jsa -delete \
  && rm -f /opt/java/lib/security/cacerts \
  && dpkg-query -W -f '${Package} ${Version}\n' openjdk-25-jdk-headless >/opt/java/debian-package
-# keepalived's health check, the renewal of addresses, the copier of etcd's programs, and the send buffer of a pool's
-# keepalived. The check has to be able to fail.
+# keepalived's health check, the renewal of addresses, the copier of etcd's programs, and the library that
+# keepalived preloads. The check has to be able to fail.
 COPY dataplane/*.[ch] /src/
 RUN for name in mainstay-check mainstay-renew; do \
       gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/$name /src/$name.c /src/lifetime.c || exit; \
     done \
  && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
- && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-send-buffer.so /src/mainstay-send-buffer.c \
+ && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-keepalived.so \
+      /src/mainstay-send-buffer.c /src/mainstay-deprecate.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
 # The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are
@@ -123,7 +124,7 @@ RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
  && mkdir -p /etc/iproute2/rt_addrprotos.d \
  && echo '18 keepalived' >/etc/iproute2/rt_addrprotos.d/keepalived.conf
 COPY --from=runtime /usr/local/bin/mainstay-* /usr/local/bin/
-COPY --from=runtime /usr/local/lib/mainstay-send-buffer.so /usr/local/lib/
+COPY --from=runtime /usr/local/lib/mainstay-keepalived.so /usr/local/lib/
 COPY dataplane/*.sh /usr/local/bin/
 COPY dataplane/lb-token.lua /usr/local/share/
 

@@ -57,7 +57,7 @@ exec_keepalived() {
     log "the kernel refuses real-time scheduling: on a saturated node keepalived may be late"
     real_time=
   fi
-  export LD_PRELOAD=/usr/local/lib/mainstay-send-buffer.so # or a dead peer would silence keepalived
+  export LD_PRELOAD=/usr/local/lib/mainstay-keepalived.so # does what keepalived has no settings for
   # shellcheck disable=SC2086
   exec $real_time keepalived --dont-fork --log-console --no-syslog --vrrp --use-file "$ACTIVE" \
     --pid "$RUN/keepalived.pid" --vrrp_pid "$RUN/vrrp.pid" \

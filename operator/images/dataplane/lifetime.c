@@ -51,9 +51,9 @@ static int change(int fd, const char *text, const char *interface, uint32_t seco
                  .nlmsg_type = RTM_NEWADDR,
                  .nlmsg_flags = NLM_F_REQUEST | NLM_F_REPLACE | NLM_F_ACK},
       .address = {.ifa_family = family, .ifa_prefixlen = 8 * size, .ifa_index = if_nametoindex(interface)}};
-  /* An IPv6 address stays deprecated, so that the kernel never chooses it as a source. */
   uint32_t flags = IFA_F_MCAUTOJOIN | (ipv6 ? IFA_F_NODAD : 0);
-  struct ifa_cacheinfo lifetime = {.ifa_prefered = ipv6 ? 0 : seconds, .ifa_valid = seconds};
+  /* The address stays deprecated, so that it is not chosen as the node's own address or as an IPv6 source. */
+  struct ifa_cacheinfo lifetime = {.ifa_prefered = 0, .ifa_valid = seconds};
   uint8_t protocol = strcmp(interface, "lo") == 0 ? 0 : KEEPALIVED_PROTOCOL; /* a change would erase it */
   append(&request, IFA_LOCAL, address, size);
   append(&request, IFA_FLAGS, &flags, sizeof flags);

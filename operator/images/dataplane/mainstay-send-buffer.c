@@ -1,5 +1,5 @@
 /*
- * A library for LD_PRELOAD that gives keepalived's VRRP sockets a large send buffer. keepalived has no such setting.
+ * Part of keepalived's library for LD_PRELOAD. It gives the VRRP sockets a large send buffer.
  *
  * Packets for a dead peer wait in the kernel for an answer to ARP, and count against the buffer meanwhile. That queue
  * (unres_qlen_bytes) is as large as the default buffer, and all instances share one socket. A dozen addresses fill it,

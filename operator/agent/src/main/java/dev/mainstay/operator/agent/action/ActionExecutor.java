@@ -48,23 +48,19 @@ public record ActionExecutor(Host machine) {
 
   private void lend(Action.Lend lend) {
     String seconds = Integer.toString(lend.seconds());
-    add(
-        "replace",
-        lend.address().hostPrefix(),
-        "lo",
-        lend.address().family() == Family.IPV4
-            ? List.of("valid_lft", seconds, "preferred_lft", seconds)
-            : List.of("valid_lft", seconds));
+    add("replace", lend.address().hostPrefix(), "lo", List.of("valid_lft", seconds));
   }
 
   /**
-   * An IPv6 address works at once, and is deprecated, so the kernel never chooses it as a source.
+   * The address works at once. It is deprecated, so Flannel does not choose it as the node's
+   * address, nor the kernel as an IPv6 source.
    */
   private boolean add(String verb, IpPrefix prefix, String nic, List<String> options) {
     List<String> all = new ArrayList<>(options);
     if (prefix.address().family() == Family.IPV6) {
-      all.addAll(List.of("nodad", "preferred_lft", "0"));
+      all.add("nodad");
     }
+    all.addAll(List.of("preferred_lft", "0"));
     return ip(verb, prefix.toString(), nic, all);
   }
 

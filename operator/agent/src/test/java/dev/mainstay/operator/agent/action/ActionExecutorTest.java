@@ -48,7 +48,7 @@ class ActionExecutorTest {
     // Then
     assertThat(node.done)
         .containsExactly(
-            "ip addr replace 192.0.2.100/32 dev lo valid_lft 3 preferred_lft 3",
+            "ip addr replace 192.0.2.100/32 dev lo valid_lft 3 preferred_lft 0",
             "ip addr del 192.0.2.100/32 dev lo");
   }
 

@@ -123,7 +123,7 @@ public final class FakeNode implements Node, Time {
     String nic = command.get(5);
     boolean known = held.removeIf(h -> h.text().equals(cidr) && h.nic().equals(nic));
     if (!command.get(2).equals("del")) {
-      String label = command.contains("label") ? command.getLast() : "";
+      String label = command.contains("label") ? command.get(command.indexOf("label") + 1) : "";
       add(IpPrefix.of(cidr), nic, label);
       return true;
     }

@@ -62,11 +62,10 @@ public final class Adoption {
     return new WriteConfig(node, Peers.wanted(s, node));
   }
 
-  /** How a person adds a virtual IP. An IPv6 one must work at once, and never be a source. */
+  /** How a person adds a virtual IP. It must work at once, and never count as the node's own. */
   public static String command(IpAddress address) {
-    return address.family() == Family.IPV4
-        ? "ip address add"
-        : "ip address add %s dev INTERFACE nodad preferred_lft 0".formatted(address.hostPrefix());
+    return "ip address add %s dev INTERFACE %spreferred_lft 0"
+        .formatted(address.hostPrefix(), address.family() == Family.IPV6 ? "nodad " : "");
   }
 
   /** Waits if everything is ready, but another program has the address. */

@@ -1,0 +1,103 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.protocol.pool.ServicePort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The real keepalived and agent on a node where other programs read addresses and use things up.
+ */
+class SharedNodeTest extends ImageTestBase {
+  /** Flannel skips deprecated addresses, and the kubelet takes the first one. */
+  private static final String DHCP =
+      """
+      ip -n cp-1 addr change 192.0.2.11/24 dev eth0 valid_lft 86400 preferred_lft 86400
+      ip -n cp-1 -4 -o monitor address >/run/changes &
+      choices() {
+        echo "not deprecated: $(grep -c -v deprecated /run/changes)"
+        ip -n cp-1 -4 -o addr show dev eth0 | awk '{print $4, /deprecated/ ? "deprecated" : "preferred"}'
+      }
+      """;
+
+  @Test
+  void endpointsAddressIsAlwaysDeprecatedAndReturnsAfterRemoval() throws IOException {
+    assertThat(
+            endpoint(
+                DHCP
+                    + """
+                    ip -n cp-1 addr add 192.0.2.100/32 dev eth0 preferred_lft 0
+                    endpoint_pod
+                    await 'ip -n cp-1 -o addr show label eth0:ms0 | grep -c dynamic' 1
+                    ip -n cp-1 addr del 192.0.2.100/32 dev eth0
+                    await where 'cp-1 has 192.0.2.100/32'
+                    on cp-1 mainstay-renew /check/cp-1.conf forever
+                    choices
+                    """))
+        .containsExactly(
+            "not deprecated: 0", "192.0.2.11/24 preferred", "192.0.2.100/32 deprecated");
+  }
+
+  @Test
+  void poolsAddressIsAlwaysDeprecatedAndReturnsAfterRemoval() throws IOException {
+    assertThat(
+            pool(
+                DHCP
+                    + """
+                    pool_pod
+                    await held 192.0.2.200/32
+                    ip -n cp-1 addr del 192.0.2.200/32 dev eth0
+                    await held 192.0.2.200/32
+                    choices
+                    ip -n cp-1 route get 192.0.2.12 | grep -o 'src [0-9.]*'
+                    """))
+        .containsExactly(
+            "not deprecated: 0",
+            "192.0.2.11/24 preferred",
+            "192.0.2.200/32 deprecated",
+            "src 192.0.2.11");
+  }
+
+  private List<String> endpoint(String script, String... options) throws IOException {
+    Files.writeString(directory.resolve("servers.cfg"), AdoptedAddressTest.SERVERS);
+    String start =
+        """
+        REAL_CHECK=yes; . /check/nodes.sh; . /check/agents.sh
+        endpoint_pod() {
+          rm /run/cp-1/keepalived.conf
+          on cp-1 haproxy -db -f /check/servers.cfg &
+          on cp-1 keepalived-entrypoint.sh >/run/cp-1/keepalived.log 2>&1 &
+          agent cp-1
+          tell cp-1
+        }
+        """;
+    return DataPlaneImage.nodes(directory, "port-of-the-api-servers", start + script, options);
+  }
+
+  /** The pool has two addresses, and a Service uses the first. */
+  private List<String> pool(String script, String... options) throws IOException {
+    List<Seat> seats = List.of(new Seat("cp-1", "eth0", IpAddress.of("192.0.2.11")));
+    IpAddress used = IpAddress.of("192.0.2.200");
+    var config =
+        new PoolConfig(
+            new PoolSlot(0),
+            100,
+            List.of("cp-1"),
+            List.of(
+                new Instance(used, 60, seats),
+                new Instance(IpAddress.of("192.0.2.201"), 61, seats)),
+            List.of(new Use(used, List.of(ServicePort.of("80/TCP")), List.of())));
+    Files.writeString(directory.resolve("pool.conf"), config.text());
+    return DataPlaneImage.nodes(
+        directory, "three-nodes", ". /check/nodes.sh; . /check/pool.sh\n" + script, options);
+  }
+}

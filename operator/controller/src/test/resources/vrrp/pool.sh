@@ -1,0 +1,17 @@
+# shellcheck shell=bash
+# The pod of a pool on cp-1, with the file pool.conf. Sourced after nodes.sh.
+export MAINSTAY_POOL_SLOT=0
+rm /run/cp-1/keepalived.conf
+mkdir -p /etc/mainstay/pool
+cp /check/pool.conf /etc/mainstay/pool/
+
+pool_pod() {
+  JDK_JAVA_OPTIONS=@/app/agent.options on cp-1 /opt/java/bin/java \
+    dev.mainstay.operator.agent.pool.runtime.PoolAgentMain >/run/cp-1/agent.log 2>&1 &
+  on cp-1 pool-entrypoint.sh >/run/cp-1/keepalived.log 2>&1 &
+}
+
+# held: the pool's addresses that the kernel has
+held() {
+  ip -n cp-1 -o addr show label eth0:mp0 | awk '{print $4}' | xargs
+}
