@@ -65,7 +65,12 @@ final class Overlaps {
     }
     for (Node node : cluster.nodes()) {
       if (node.lists(address)) {
-        return Optional.of("is an address of node " + node.name());
+        // A kubelet takes the first address of the interface, and with IPv6 that is the newest.
+        String advice =
+            owned
+                ? " (if its kubelet has taken it from the pool, just start that with --node-ip=<the node's own address>)"
+                : "";
+        return Optional.of("is an address of node " + node.name() + advice);
       }
       Optional<String> inPods = within(address, node.podCidrs(), "pod");
       if (inPods.isPresent()) {

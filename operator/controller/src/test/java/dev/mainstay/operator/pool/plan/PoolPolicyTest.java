@@ -80,6 +80,18 @@ class PoolPolicyTest {
   }
 
   @Test
+  void kubeletThatReportsAnAddressOfThePoolNeedsNodeIp() {
+    // Given
+    sim.pool("lan", "addresses: [192.0.2.14]").settle();
+
+    // When
+    sim.around.node(4, true, true);
+
+    // Then
+    assertThat(sim.offer("lan").problem().orElseThrow().message()).contains("node n4", "--node-ip");
+  }
+
+  @Test
   void newPoolOffersNothingUntilItHasSpeakers() {
     // When
     Offer offer = sim.pool("lan", RANGE).offer("lan");
