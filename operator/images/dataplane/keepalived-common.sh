@@ -41,7 +41,7 @@ remove_leftovers() {
 }
 
 exec_keepalived() {
-  for state in "$RUN"/vrrp/*; do
+  for state in "$RUN"/vrrp/* "$RUN"/no-inotify-*; do
     rm -f "$state"
   done
   # So the agent sees whether keepalived has to reload a newer one.

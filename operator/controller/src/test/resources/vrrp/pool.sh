@@ -6,8 +6,16 @@ mkdir -p /etc/mainstay/pool
 cp /check/pool.conf /etc/mainstay/pool/
 
 pool_pod() {
+  pool_agent
+  pool_keepalived
+}
+
+pool_agent() {
   JDK_JAVA_OPTIONS=@/app/agent.options on cp-1 /opt/java/bin/java \
     dev.mainstay.operator.agent.pool.runtime.PoolAgentMain >/run/cp-1/agent.log 2>&1 &
+}
+
+pool_keepalived() {
   on cp-1 pool-entrypoint.sh >/run/cp-1/keepalived.log 2>&1 &
 }
 

@@ -18,6 +18,7 @@ import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.redirect.Redirect;
 import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.report.ReportBuilder;
+import dev.mainstay.operator.agent.watchdog.InotifyShortage;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import dev.mainstay.operator.agent.watchdog.KubeVipWatchdog;
 import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
@@ -56,6 +57,7 @@ public final class Agent {
   private final Takeover takeover = new Takeover();
   private final Adoption adoption = new Adoption();
   private final KeepalivedWatchdog watchdog;
+  private final InotifyShortage inotify;
   private final StrayAddressCleanup strays = new StrayAddressCleanup();
   private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
   private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
@@ -91,6 +93,7 @@ public final class Agent {
         new ConfigLoader(machine, source, this::observe, adoption, takeover, this::guard);
     this.redirect = new Redirect(machine, this::watchKeepalived);
     this.watchdog = new KeepalivedWatchdog(machine.label());
+    this.inotify = new InotifyShortage(machine);
     this.report = new ReportBuilder(source.node());
     adoption.resume(observe());
   }
@@ -108,6 +111,8 @@ public final class Agent {
     part(() -> executor.carryOut(watchdog.next(snapshot)));
     part(() -> executor.carryOut(kubeVip.next(snapshot, machine.label())));
     part(() -> sources.observe(snapshot.links()));
+    boolean tracks = isKeepalivedFine() && snapshot.active().hasPeers();
+    part(() -> inotify.next(snapshot.keepalived().parent(), tracks));
     part(() -> lend(snapshot));
     part(() -> redirect.next(snapshot));
     part(() -> standIn(redirect.standsIn(snapshot)));
@@ -253,6 +258,7 @@ public final class Agent {
             watchdog.fault(),
             configuration.refused(),
             redirect.problem(),
+            inotify.problem(),
             listening,
             speaksVrrp,
             kubelet),

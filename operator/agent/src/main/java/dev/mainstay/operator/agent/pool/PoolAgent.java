@@ -137,7 +137,7 @@ final class PoolAgent {
     tracks.released().forEach(address -> open.put(address, List.of()));
     for (Standing standing : standings) {
       IpAddress address = standing.duty().address();
-      if (standing.releases()) {
+      if (standing.releases() && keepalived.followsFiles()) {
         wanted.add(address);
       }
       if (wanted.contains(address) || open.containsKey(address)) {

@@ -5,6 +5,7 @@ import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.node.Keepalived;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.watchdog.InotifyShortage;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,7 @@ final class PoolKeepalived {
   private final PoolHost host;
   private final RunFolder files;
   private final KeepalivedWatchdog watchdog;
+  private final InotifyShortage inotify;
   private boolean current;
   private boolean works;
   private long fineAt;
@@ -29,11 +31,17 @@ final class PoolKeepalived {
     this.host = host;
     this.files = host.files();
     this.watchdog = new KeepalivedWatchdog(host.slot().label(), ASK_EVERY_MILLIS);
+    this.inotify = new InotifyShortage(host);
     this.fineAt = host.time().millis();
   }
 
   boolean works() {
     return works;
+  }
+
+  /** If not, nothing may be released, because keepalived would not notice the end of a release. */
+  boolean followsFiles() {
+    return inotify.problem().isEmpty();
   }
 
   /** Whether it runs the newest keepalived.conf, or the node has neither a seat nor an address. */
@@ -44,7 +52,7 @@ final class PoolKeepalived {
   /** Empty text if there is none. */
   String problem() {
     return host.time().millis() - fineAt < START_MILLIS || watchdog.fault().isEmpty()
-        ? ""
+        ? inotify.problem()
         : watchdog.fault() + ": read the log of the container keepalived";
   }
 
@@ -64,6 +72,7 @@ final class PoolKeepalived {
           holds);
     }
     works = needed && watchdog.fault().isEmpty();
+    inotify.next(keepalived.parent(), works);
     if (works || !needed) {
       fineAt = now;
     }

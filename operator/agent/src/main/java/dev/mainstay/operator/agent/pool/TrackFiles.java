@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files that keep keepalived's instances passive: 1 is FAULT, and 0 releases the address.
- * keepalived takes a missing or empty file for 0, so none is ever deleted or emptied.
+ * The files that keep keepalived's instances passive: 0 is FAULT, and 1 releases the address.
+ * keepalived takes a file for 0 if it is missing, empty or cannot be read.
  */
 final class TrackFiles {
-  private static final String PREFIX = "passive-";
-  private static final String RELEASED = "0\n";
-  private static final String PASSIVE = "1\n";
+  private static final String PREFIX = "released-";
+  private static final String RELEASED = "1\n";
+  private static final String PASSIVE = "0\n";
 
   private final PoolHost host;
   private final Set<IpAddress> released = new HashSet<>();
@@ -39,7 +39,7 @@ final class TrackFiles {
     return Collections.unmodifiableSet(released);
   }
 
-  /** Must come before keepalived reads a configuration with the address. */
+  /** Creates the file early, so that a release needs no room. */
   void create(IpAddress address) throws IOException {
     if (!released.contains(address)) {
       RunFolder.overwrite(file(address), PASSIVE);

@@ -36,12 +36,14 @@ public final class ReportBuilder {
    * @param fault why keepalived does not work; empty text if it does
    * @param refused why a newer configuration is not in force; empty text if there is none
    * @param redirect why the API servers' port does not lead to the load balancers
+   * @param trackFiles why keepalived cannot follow them; empty text if it can
    * @param kubelet API server that the kubelet uses
    */
   public record Facts(
       String fault,
       String refused,
       String redirect,
+      String trackFiles,
       List<Integer> listening,
       boolean speaksVrrp,
       String kubelet) {
@@ -62,7 +64,11 @@ public final class ReportBuilder {
         node,
         active.vips().stream().map(vip -> vrrp(snapshot, vip, now)).toList(),
         new NodeReport.Config(
-            active.generation(), active.hash(), facts.refused(), facts.redirect()),
+            active.generation(),
+            active.hash(),
+            facts.refused(),
+            facts.redirect(),
+            facts.trackFiles().isEmpty() ? null : facts.trackFiles()),
         snapshot.loadBalancers(),
         interfaces(snapshot.links()),
         facts.listening(),

@@ -91,7 +91,38 @@ class PoolAgentTest {
 
     // Then
     assertThat(pool.node.done).containsOnlyOnce("kill -HUP 7");
-    assertThat(root.resolve("run/mainstay/passive-192.0.2.201")).hasContent("1");
+    assertThat(root.resolve("run/mainstay/released-192.0.2.201")).hasContent("0");
+    assertThat(pool.isReleased()).isTrue();
+  }
+
+  @Test
+  void keepalivedWithoutInotifyGetsNoAddressAndReloadsLessAndLessOften() throws IOException {
+    // Given
+    pool.begin(USED);
+    Files.createFile(root.resolve("run/mainstay/no-inotify-watches"));
+
+    // When
+    PoolReport report = pool.run(10_000);
+
+    // Then
+    assertThat(report.problem()).contains("fs.inotify.max_user_watches");
+    assertThat(pool.isReleased()).isFalse();
+    assertThat(pool.node.done).filteredOn("kill -HUP 7"::equals).hasSize(3);
+  }
+
+  @Test
+  void addressIsReleasedAgainWhenKeepalivedHasInotify() throws IOException {
+    // Given
+    pool.begin(USED);
+    Path note = Files.createFile(root.resolve("run/mainstay/no-inotify-instances"));
+    pool.run(2000);
+    Files.delete(note);
+
+    // When
+    PoolReport report = pool.run(2000);
+
+    // Then
+    assertThat(report.problem()).isEmpty();
     assertThat(pool.isReleased()).isTrue();
   }
 

@@ -111,7 +111,7 @@ final class PoolNode implements Arp {
   }
 
   boolean isReleased(IpAddress address) throws IOException {
-    return Integer.parseInt(Files.readString(run.resolve("passive-" + address)).strip()) == 0;
+    return Integer.parseInt(Files.readString(run.resolve("released-" + address)).strip()) == 1;
   }
 
   @Override

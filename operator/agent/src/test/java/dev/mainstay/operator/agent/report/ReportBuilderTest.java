@@ -84,6 +84,6 @@ class ReportBuilderTest {
 
   private NodeReport next(SnapshotBuilder snapshot, String fault, String now) {
     return report.next(
-        snapshot.observe(), new ReportBuilder.Facts(fault, "", "", List.of(), false, ""), now);
+        snapshot.observe(), new ReportBuilder.Facts(fault, "", "", "", List.of(), false, ""), now);
   }
 }

@@ -81,10 +81,9 @@ final class Conditions {
                 was(seen, AVAILABLE))
             : LostAddresses.explain(answering, seen, plan);
     put(set, AVAILABLE, available);
-    put(
-        set,
-        FAULT_TOLERANT,
-        LostAddresses.explain(FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)), seen, plan));
+    Line tolerant =
+        LostAddresses.explain(FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)), seen, plan);
+    put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, seen.reports()));
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));

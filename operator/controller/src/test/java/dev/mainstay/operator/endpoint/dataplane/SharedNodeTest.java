@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The real keepalived and agent on a node where other programs read addresses and use things up.
@@ -26,6 +28,15 @@ class SharedNodeTest extends ImageTestBase {
       choices() {
         echo "not deprecated: $(grep -c -v deprecated /run/changes)"
         ip -n cp-1 -4 -o addr show dev eth0 | awk '{print $4, /deprecated/ ? "deprecated" : "preferred"}'
+      }
+      """;
+
+  /** Prints the sysctl that the agent's report on this port names. */
+  private static final String SETTING =
+      """
+      setting() {
+        on cp-1 bash -c 'exec 3<>/dev/tcp/127.0.0.1/$0; printf "GET /status HTTP/1.0\\r\\n\\r\\n" >&3; timeout 5 cat <&3' "$1" |
+          grep -o 'fs.inotify.[a-z_]*'
       }
       """;
 
@@ -65,6 +76,65 @@ class SharedNodeTest extends ImageTestBase {
             "192.0.2.11/24 preferred",
             "192.0.2.200/32 deprecated",
             "src 192.0.2.11");
+  }
+
+  @Test
+  void poolWithoutInotifyNeverHasAnAddress() throws IOException {
+    String script =
+        """
+        pool_pod
+        await 'setting 9431' fs.inotify.max_user_instances
+        await 'grep -c -m 2 "Unable to monitor" /run/cp-1/keepalived.log' 2
+        grep -c 'Entering MASTER' /run/cp-1/keepalived.log
+        echo "held: $(held)"
+        """;
+    assertThat(pool(SETTING + script, refuse("inotify_init1"))).containsExactly("0", "held: ");
+  }
+
+  /** Such a keepalived reads its files once, so it takes what was released before its start. */
+  @Test
+  void poolWithoutAWatchGivesItsAddressUp() throws IOException {
+    String script =
+        """
+        pool_agent
+        await 'cat /run/cp-1/released-192.0.2.200' 1
+        agent=$(ip netns pids cp-1)
+        kill -STOP $agent
+        pool_keepalived
+        await held 192.0.2.200/32
+        kill -CONT $agent
+        await held ''
+        setting 9431
+        """;
+    assertThat(pool(SETTING + script, refuse("inotify_add_watch")))
+        .containsExactly("fs.inotify.max_user_watches");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"inotify_init1, instances", "inotify_add_watch, watches"})
+  void endpointWithoutInotifyKeepsItsAddress(String call, String kind) throws IOException {
+    String script =
+        """
+        account
+        endpoint_pod
+        await where 'cp-1 has 192.0.2.100/32'
+        next=$(($(grep -c 'Reload complete' /run/cp-1/keepalived.log) + 1))
+        await "grep -c -m $next 'Reload complete' /run/cp-1/keepalived.log" $next
+        setting 9444
+        """;
+    assertThat(endpoint(SETTING + script, refuse(call)))
+        .containsExactly("cp-1 gets", "fs.inotify.max_user_" + kind);
+  }
+
+  /** Returns an option for Docker. The sysctls would hold for the whole host. */
+  private String refuse(String systemCall) throws IOException {
+    String profile =
+        """
+        {"defaultAction": "SCMP_ACT_ALLOW", "syscalls": [{"names": ["%s"], "action": "SCMP_ACT_ERRNO"}]}
+        """
+            .formatted(systemCall);
+    return "--security-opt=seccomp="
+        + Files.writeString(directory.resolve("seccomp.json"), profile);
   }
 
   private List<String> endpoint(String script, String... options) throws IOException {

@@ -50,6 +50,7 @@ final class ObservedCluster {
   private Instant downSince;
   private PortCheck.Result clientPort = PortCheck.Result.OPEN;
   private @Nullable String kubeletServer;
+  private @Nullable String trackFiles;
   private Duration doubt = Duration.ZERO;
   private boolean handshakes = true;
   private Step step = new Step.Done();
@@ -73,7 +74,7 @@ final class ObservedCluster {
         new NodeReport(
             node,
             List.of(new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds)),
-            new NodeReport.Config(1, ConfigHash.of("k"), "", ""),
+            new NodeReport.Config(1, ConfigHash.of("k"), "", "", trackFiles),
             Map.of(
                 "lb-a", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down),
                 "lb-b", new LoadBalancer(true, up, LB_HASH, true, Map.of(), down)),
@@ -150,6 +151,12 @@ final class ObservedCluster {
 
   ObservedCluster kubeletsUse(String server) {
     kubeletServer = server;
+    sights.replaceAll((node, s) -> sight(node, false));
+    return this;
+  }
+
+  ObservedCluster trackFiles(String problem) {
+    trackFiles = problem;
     sights.replaceAll((node, s) -> sight(node, false));
     return this;
   }

@@ -49,6 +49,18 @@ class StatusFactoryTest {
   }
 
   @Test
+  void unreadTrackFilesAreNamedAndTheEndpointStaysReady() {
+    // When
+    ControlPlaneEndpointStatus status =
+        new ObservedCluster(3).trackFiles("inotify is used up").holder("cp-1").status();
+
+    // Then
+    assertThat(condition(status, "FaultTolerant").message())
+        .contains("On cp-1, cp-2, cp-3, inotify is used up.");
+    assertThat(truths(status)).containsEntry("Ready", "True RolledOut");
+  }
+
+  @Test
   void statusHasAllConditionsWithoutObservations() {
     // When
     ControlPlaneEndpointStatus status = new ObservedCluster(0).status();

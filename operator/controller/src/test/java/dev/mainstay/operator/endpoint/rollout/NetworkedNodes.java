@@ -135,7 +135,7 @@ final class NetworkedNodes {
     return new NodeReport(
         node,
         vrrp,
-        new NodeReport.Config(1, text.isEmpty() ? "" : ConfigHash.of(text), "", ""),
+        new NodeReport.Config(1, text.isEmpty() ? "" : ConfigHash.of(text), "", "", null),
         Map.of("a", twin, "b", twin),
         nics,
         List.of(),

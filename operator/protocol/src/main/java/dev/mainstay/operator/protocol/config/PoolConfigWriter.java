@@ -1,6 +1,5 @@
 package dev.mainstay.operator.protocol.config;
 
-import static dev.mainstay.operator.protocol.config.ConfigWord.address;
 import static dev.mainstay.operator.protocol.config.ConfigWord.host;
 import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.label;
@@ -57,9 +56,8 @@ public final class PoolConfigWriter {
     blocks.global(node);
     blocks.sources();
     for (Vrrp vrrp : instances) {
-      ConfigWord passive = joined(word("passive_"), address(vrrp.address()));
-      blocks.trackFile(passive, joined(word("passive-"), address(vrrp.address())));
-      blocks.instance(vrrp, word(""), passive);
+      ConfigWord released = blocks.releaseFile(vrrp.address());
+      blocks.instance(vrrp, word(""), released);
     }
     return file.text();
   }

@@ -85,22 +85,37 @@ final class VrrpBlocks {
   /**
    * A backup that loses its own address receives no advertisements any more, and would take the
    * virtual IP. The agent then writes a 1 into this file at once, which puts keepalived into the
-   * state FAULT.
+   * state FAULT. A keepalived that cannot read the file takes it for 0, so the API keeps its
+   * address.
    */
   void sources() {
     instances.stream()
         .filter(VrrpBlocks::tracksSource)
         .map(Vrrp::source)
         .distinct()
-        .forEach(source -> trackFile(sourceFile(source), joined(word("source-"), address(source))));
+        .forEach(
+            source ->
+                trackFile(
+                    sourceFile(source),
+                    joined(word("source-"), address(source)),
+                    word("weight 0")));
   }
 
-  /** {@code path}: in /run/mainstay. Any number but 0 in the file means FAULT. */
-  void trackFile(ConfigWord name, ConfigWord path) {
+  /**
+   * Writes the file that keeps an address in FAULT until keepalived reads a 1. Returns its name.
+   */
+  ConfigWord releaseFile(IpAddress address) {
+    ConfigWord name = joined(word("released_"), address(address));
+    trackFile(name, joined(word("released-"), address(address)), word("weight 0 reverse"));
+    return name;
+  }
+
+  /** {@code path}: in /run/mainstay. */
+  private void trackFile(ConfigWord name, ConfigWord path, ConfigWord weight) {
     file.block(
         () -> {
           file.line(joined(word("file \"/run/mainstay/"), path, word("\"")));
-          file.line(word("weight 0"));
+          file.line(weight);
         },
         word("track_file"),
         name);

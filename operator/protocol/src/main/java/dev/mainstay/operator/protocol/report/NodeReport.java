@@ -117,12 +117,14 @@ public record NodeReport(
    * @param refused the checker's complaint about a newer one, or empty
    * @param redirect why the API servers' port of the virtual IPs does not lead to the load
    *     balancers; empty if it does or need not, null from an older agent
+   * @param trackFiles why keepalived cannot follow them; null if it can, or from an older agent
    */
   public record Config(
       long generation,
       @Nullable String hash,
       @Nullable String refused,
-      @Nullable String redirect) {}
+      @Nullable String redirect,
+      @Nullable String trackFiles) {}
 
   /**
    * One HAProxy of the pair.

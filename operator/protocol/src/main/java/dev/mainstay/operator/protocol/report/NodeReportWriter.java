@@ -67,7 +67,8 @@ public final class NodeReportWriter {
               .with("generation", config.generation())
               .with("hash", config.hash())
               .with("refused", config.refused())
-              .with("redirect", config.redirect());
+              .with("redirect", config.redirect())
+              .with("trackFiles", config.trackFiles());
       case NodeReport.LoadBalancer one ->
           new Json()
               .with("healthy", one.healthy())

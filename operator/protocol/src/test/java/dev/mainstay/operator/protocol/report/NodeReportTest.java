@@ -57,7 +57,7 @@ class NodeReportTest {
               "cp-1",
               List.of(
                   new Vrrp(ip("192.0.2.100"), "eth0", "MASTER", "2026-01-01T00:00:00.000Z", true)),
-              new Config(7, "0123456789", "", ""),
+              new Config(7, "0123456789", "", "", null),
               Map.of(
                   "a",
                   new LoadBalancer(
