@@ -10,6 +10,13 @@ if [ "${1:-run}" = check ]; then
   exec haproxy -c -f "$CONFIG"
 fi
 
+# Sends the signal of lb-stop.sh where that may not: since Linux 6.17, containerd's AppArmor profile
+# can refuse all signals of a hook (containerd issue 12886). /dev/shm outlives the container.
+STOP=/dev/shm/mainstay-stop
+if [ $$ -eq 1 ] && { [ -p "$STOP" ] || mkfifo -m 600 "$STOP"; }; then
+  (read -r _ <>"$STOP" && kill -USR1 1) &
+fi
+
 # Two descriptors per connection and some for checks and listeners. HAProxy ends with "Cannot raise
 # FD limit" when its maxconn needs more than the container may open, and the node would have none.
 # The reserve stays: clients that take every connection must not silence the health port.

@@ -11,6 +11,7 @@ import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,29 @@ class SharedNodeTest extends ImageTestBase {
         """;
     assertThat(endpoint(SETTING + script, refuse(call)))
         .containsExactly("cp-1 gets", "fs.inotify.max_user_" + kind);
+  }
+
+  /** AppArmor can refuse the signal. Here a function takes the place of the command. */
+  @Test
+  void loadBalancerStopsSoftlyIfItsHookMaySendNoSignal() throws IOException {
+    Files.copy(
+        Path.of("../golden/haproxy/three-nodes/haproxy.cfg"), directory.resolve("haproxy.cfg"));
+    Files.copy(Path.of("src/test/resources/vrrp/await.sh"), directory.resolve("await.sh"));
+    String script =
+        """
+        . /check/await.sh
+        install -D /check/haproxy.cfg /etc/mainstay/lb/haproxy.cfg
+        {
+          await 'ss -Hltn sport 9441 | wc -l' 1
+          sh -c 'kill() { false; }; . /usr/local/bin/lb-stop.sh'
+          echo "the hook has ended"
+          kill -USR1 1
+        } &
+        exec lb-entrypoint.sh
+        """;
+    assertThat(DataPlaneImage.check(directory, DataPlaneImage.CA + script).output())
+        .contains("Proxy api stopped")
+        .doesNotContain("the hook has ended");
   }
 
   /** Returns an option for Docker. The sysctls would hold for the whole host. */
