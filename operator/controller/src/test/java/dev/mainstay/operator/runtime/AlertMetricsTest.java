@@ -20,6 +20,7 @@ import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
 import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.SimulatedPools;
+import dev.mainstay.operator.testing.ReleasedMetrics;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -100,6 +101,11 @@ class AlertMetricsTest {
     // Then
     assertThat(listed)
         .isEqualTo(names(page.toString(), "(?m)^# TYPE ((?:mainstay|operator_sdk)_[a-z_0-9]+) "));
+  }
+
+  @Test
+  void releasedMetricsAreKept() throws Exception {
+    ReleasedMetrics.assertKept("operator", everything());
   }
 
   private static Set<String> names(String file, String pattern) throws IOException {
