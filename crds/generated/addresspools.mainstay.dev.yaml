@@ -17,31 +17,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.used
       name: Used
-      priority: 0
       type: integer
     - jsonPath: .status.free
       name: Free
-      priority: 0
       type: integer
     - jsonPath: .status.readyNodes
       name: Nodes
-      priority: 0
       type: string
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
       name: Ready
-      priority: 0
       type: string
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
       name: Reason
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     - jsonPath: .status.probe.time
       name: Observed
-      priority: 0
       type: date
     name: v1alpha1
     schema:

@@ -17,39 +17,30 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.endpoint
       name: Endpoint
-      priority: 0
       type: string
     - jsonPath: .status.holder
       name: Holder
-      priority: 0
       type: string
     - jsonPath: .status.readyNodes
       name: Nodes
-      priority: 0
       type: string
     - jsonPath: .status.backends
       name: Backends
-      priority: 0
       type: string
     - jsonPath: .status.failover.last.at
       name: Last-Failover
-      priority: 0
       type: date
     - jsonPath: .status.failover.last.outage
       name: Outage
-      priority: 0
       type: string
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
       name: Ready
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     - jsonPath: .status.probe.time
       name: Observed
-      priority: 0
       type: date
     name: v1alpha1
     schema:

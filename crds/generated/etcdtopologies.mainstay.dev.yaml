@@ -17,35 +17,27 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.state
       name: State
-      priority: 0
       type: string
     - jsonPath: .status.quorumText
       name: Quorum
-      priority: 0
       type: string
     - jsonPath: .status.quorum.faultToleranceNow
       name: Tolerance
-      priority: 0
       type: integer
     - jsonPath: .status.leader.node
       name: Leader
-      priority: 0
       type: string
     - jsonPath: ".status.conditions[?(@.type==\"DisruptionAllowed\")].status"
       name: Safe
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     - jsonPath: .status.probe.time
       name: Observed
-      priority: 0
       type: date
     - jsonPath: .status.backup.last.time
       name: Backup
-      priority: 0
       type: date
     - jsonPath: .status.quorum.learners
       name: Learners

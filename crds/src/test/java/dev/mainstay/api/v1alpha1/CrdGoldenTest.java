@@ -50,7 +50,7 @@ class CrdGoldenTest {
     JsonNode crd = YAML.readTree(GENERATED.resolve(name + "-v1.yml").toFile());
 
     // When
-    String text = YAML.writeValueAsString(inDeclaredColumnOrder(crd, kind));
+    String text = YAML.writeValueAsString(withoutZeroPriority(inDeclaredColumnOrder(crd, kind)));
 
     // Then
     for (Path folder : COMMITTED) {
@@ -138,6 +138,16 @@ class CrdGoldenTest {
       ordered.add(byName.remove(column.name()));
     }
     assertThat(byName).as("columns without an annotation on the class").isEmpty();
+    return crd;
+  }
+
+  /** The API server drops a priority of 0, and Argo CD would report that as a difference. */
+  private static JsonNode withoutZeroPriority(JsonNode crd) {
+    for (JsonNode column : crd.at("/spec/versions/0/additionalPrinterColumns")) {
+      if (column.path("priority").asInt() == 0) {
+        ((ObjectNode) column).remove("priority");
+      }
+    }
     return crd;
   }
 
