@@ -18,6 +18,8 @@ tag=${image##*:} options=""
 cat <<TEXT
 $file has the image for $(platform_of "$image") ($(du -h "$file" | cut -f1)). On each control-plane node:
   ctr -n k8s.io images import $(basename "$file")
-Then install the chart:
+or, with CRI-O:
+  skopeo copy docker-archive:$(basename "$file") containers-storage:docker.io/$image
+Then install the chart (docs/install.md has two more values for CRI-O):
   helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace$options
 TEXT
