@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 record FilterTable(PoolSlot slot, Family family) {
   /** Number of rules in the table. */
-  static final int RULES = 6;
+  static final int RULES = 8;
 
   /** The kernel lists the rules of only the first table with a name, so the names differ. */
   String name() {
@@ -51,6 +51,14 @@ record FilterTable(PoolSlot slot, Family family) {
    * Service without pods (0). What still has the address there would reach a program of the node.
    * Replies pass, because the holder's own connections to the address also come from it. ICMP
    * passes too: IPv6 needs it to find neighbours and the size of packets.
+   *
+   * <p>A transparent proxy gets its packets through input too. TPROXY has given them a socket by
+   * then, and "meta skuid" matches only such packets; no user has the id 4294967295. The kernel
+   * looks for an ordinary listener only after input. A socket that is not yet accepted or already
+   * closed has no user, so the later segments of a connection need a rule of their own. "socket
+   * transparent" would need the module nft_socket, and open the node's own transparent listeners.
+   *
+   * <p>A set with a single "type", written by nft 1.1.3, crashes nft 1.0.6 when it lists it.
    */
   private String table(List<String> addresses, List<String> ports) {
     String type = NftFamily.addressType(family).text();
@@ -58,7 +66,7 @@ record FilterTable(PoolSlot slot, Family family) {
     return """
       table %1$s %2$s {
           set addresses {
-              type %3$s;%4$s
+              typeof %1$s daddr;%4$s
           }
           set ports {
               type %3$s . inet_proto . inet_service;%5$s
@@ -73,6 +81,8 @@ record FilterTable(PoolSlot slot, Family family) {
           chain input {
               type filter hook input priority 20; policy accept;
               ct direction reply accept
+              %1$s daddr . meta l4proto . th dport @ports meta skuid != 4294967295 accept
+              %1$s daddr . meta l4proto . th dport @ports ct state established,untracked tcp flags & syn == 0 accept
               %1$s daddr @addresses meta l4proto != %6$s drop
           }
       }

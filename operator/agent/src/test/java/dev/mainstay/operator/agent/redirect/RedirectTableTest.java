@@ -30,6 +30,12 @@ class RedirectTableTest {
         "redirect-ipv6.nft", new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, true));
     golden.expect(
         "vrrp.nft", new VrrpCounters(new PortSlot(1), Family.IPV4, List.of(VRRP)).create());
+    golden.expect("redirect-without-socket.nft", table.create(6443, false));
+    golden.expect(
+        "redirect-ipv6-without-socket.nft",
+        new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, false));
+    List<Vrrp> ipv6 = List.of(vrrp("2001:db8::100", "eth0", 254));
+    golden.expect("vrrp-ipv6.nft", new VrrpCounters(new PortSlot(1), Family.IPV6, ipv6).create());
     golden.expectNoOtherFiles();
   }
 

@@ -46,7 +46,7 @@ final class DataPlaneImage {
   private static final String IMAGE = System.getProperty("mainstay.image", "mainstay/mainstay:dev");
   private static final Path CA_FILE = Path.of("src/test/resources/etcd-tls/ca.crt");
   private static final long TIMEOUT_SECONDS = 300;
-  private static final Optional<String> MISSING = missing();
+  private static final Optional<String> MISSING = missing(IMAGE, "make images");
 
   private DataPlaneImage() {}
 
@@ -55,18 +55,27 @@ final class DataPlaneImage {
 
   /** Skips the test if the image is missing. With MAINSTAY_E2E=required the test fails instead. */
   static void assumeThere() {
-    MISSING.ifPresent(
+    assumeNot(MISSING);
+  }
+
+  /** The same for another image, which {@code command} builds. */
+  static void assumeThere(String image, String command) {
+    assumeNot(missing(image, command));
+  }
+
+  private static void assumeNot(Optional<String> missing) {
+    missing.ifPresent(
         "required".equals(System.getenv("MAINSTAY_E2E")) ? Assertions::fail : Assumptions::abort);
   }
 
-  private static Optional<String> missing() {
+  private static Optional<String> missing(String image, String command) {
     try {
       Result result =
-          exec(new ProcessBuilder("docker", "image", "inspect", "-f", "{{.Id}}", IMAGE));
+          exec(new ProcessBuilder("docker", "image", "inspect", "-f", "{{.Id}}", image));
       return result.code() == 0
           ? Optional.empty()
           : Optional.of(
-              "image " + IMAGE + " is not there; make images builds it: " + result.output());
+              "image " + image + " is not there; " + command + " builds it: " + result.output());
     } catch (IOException e) {
       return Optional.of("no docker command: " + e.getMessage());
     }
