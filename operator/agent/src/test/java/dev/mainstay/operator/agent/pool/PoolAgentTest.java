@@ -222,7 +222,7 @@ class PoolAgentTest {
   }
 
   @ParameterizedTest(name = "{0} rules: written {1} times")
-  @CsvSource({"6, 0", "0, 1", "5, 1"})
+  @CsvSource({"8, 0", "0, 1", "7, 1"})
   void filterIsWrittenOnlyIfDamaged(int rules, int writes) throws IOException {
     // Given
     pool.begin(USED);
