@@ -176,6 +176,14 @@ case $1 in
     build_with_go mainstay/lab-load-balancer-tests:dev load-balancer-tests --target client mainstay/lab-kubernetes:dev
     build_with_go mainstay/lab-coredns:dev coredns
     ;;
+  flux) build_with_go mainstay/lab-flux:dev flux ;;
+  neighbours)
+    nodes dev
+    old_nft
+    build mainstay/lab-neighbours:dev neighbours mainstay/lab-{node,old-nft}:dev
+    build_with_go mainstay/lab-flannel:dev flannel mainstay/lab-pods-packages:dev
+    build_with_go mainstay/lab-coredns:dev coredns
+    ;;
   etcd-previous)
     nodes dev
     build_with_go mainstay/lab-etcd-previous:dev etcd-previous mainstay/lab-pods:dev

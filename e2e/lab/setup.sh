@@ -10,6 +10,8 @@
 #   peers   the same, and keepalived with HAProxy as in the kubeadm document (for make bench-failover and bench-idle)
 #   service-peers  kube-vip and MetalLB from their Go modules (for make bench-services)
 #   load-balancer-tests  Kubernetes' e2e.test, the image agnhost and CoreDNS, on top of nodes (for make test-load-balancers)
+#   flux    Flux's source, kustomize and Helm controllers from their Go modules, and a Git server (for make e2e-all)
+#   neighbours  Flannel, CoreDNS, and nodes with firewalld (for make e2e-all)
 #   etcd-previous  etcd of the minor version before the nodes', on top of nodes and alone with etcdctl (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
@@ -23,7 +25,7 @@ set -euo pipefail
 case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
   images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
-  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | etcd-previous | browser | helm4 | kubernetes | vm)
+  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | browser | helm4 | kubernetes | vm)
     bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@"
     ;;
   all)
