@@ -39,7 +39,7 @@ product() { echo "$(hash_files "${PRODUCT[@]}") $(hash_files "$TRAINING")"; }
 code() {
   local class tests=()
   for class in $(classes "$1"); do tests+=("e2e/src/test/*/$class.java"); done
-  echo "$2 $(hash_files "${tests[@]}") ${MAINSTAY_KUBERNETES:-}" | git hash-object --stdin
+  echo "$2 $(hash_files "${tests[@]}") ${MAINSTAY_KUBERNETES:-}${MAINSTAY_PREVIOUS:-}" | git hash-object --stdin
 }
 
 commit() {
