@@ -16,6 +16,12 @@ say() {
   fi
 }
 
+# The operator puts the report into the status of the EtcdTopology.
+complain() {
+  say "recovery.txt is not written: $1"
+  { printf '%s\n' "$1" >"$REPORT.next" && mv "$REPORT.next" "$REPORT"; } || true
+}
+
 # Root will run what the file says, so nobody else may be able to exchange it.
 private() {
   [ -n "$(find "$TO" -maxdepth 0 -user "$(id -u)" ! -perm /022)" ]
@@ -30,13 +36,16 @@ copy() {
 while true; do
   if [ -f "$FROM" ] && [ ! -L "$FROM" ] && [ -s "$FROM" ] && ! cmp -s "$FROM" "$file"; then
     if ! private; then
-      say "recovery.txt is not written: on the node, run: chown root /var/lib/mainstay; chmod go-w /var/lib/mainstay"
+      complain "its folder must belong to root alone. On the node, run: chown root /var/lib/mainstay; chmod go-w /var/lib/mainstay"
     elif error=$(copy 2>&1); then
       said=""
+      rm -f "$REPORT"
       say "wrote /var/lib/mainstay/recovery.txt on the node"
     else
-      say "recovery.txt is not written to /var/lib/mainstay on the node: ${error:-it is too long or was changed meanwhile}"
+      complain "${error:-it is too long or was changed meanwhile}. Check that /var/lib/mainstay has room and can be written. With SELinux, set the chart's value seLinuxType to spc_t"
     fi
+  elif [ -e "$REPORT" ]; then
+    rm -f "$REPORT"
   fi
   # In the background, so that a termination signal is not kept waiting.
   sleep "$INTERVAL" &

@@ -1,5 +1,5 @@
 {{/*
-The sidecar that keeps the operator's recovery steps on the node's disk, and its volume. It is not
+The sidecar that keeps the operator's recovery steps on the node's disk, and its volumes. It is not
 the sidecar for the certificates, so that nothing it copies can be a key.
 */}}
 {{- define "mainstay.recoveryFile.sidecar" -}}
@@ -14,6 +14,7 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   env:
   - {name: FROM, value: /state/recovery.txt}
   - {name: TO, value: /host/mainstay}
+  - {name: REPORT, value: /report/problem}
   - {name: INTERVAL, value: "10"}
   # Root runs the commands in the file, so its folder is root's alone. The owner needs no capability.
   securityContext:
@@ -30,9 +31,13 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   volumeMounts:
   - {name: state, mountPath: /state, readOnly: true}
   - {name: host-recovery, mountPath: /host/mainstay}
+  - {name: recovery-report, mountPath: /report}
 {{- end }}
 
 {{- define "mainstay.recoveryFile.volume" -}}
 - name: host-recovery
   hostPath: {path: /var/lib/mainstay, type: DirectoryOrCreate}
+# In memory, so that a full disk can be reported.
+- name: recovery-report
+  emptyDir: {medium: Memory, sizeLimit: 1Mi}
 {{- end }}

@@ -177,6 +177,9 @@ spec:
         - {name: state, mountPath: /var/lib/mainstay}
         - {name: tmp, mountPath: /tmp}
         - {name: etcd, mountPath: /run/mainstay/etcd, readOnly: true}
+        {{- if and $certificates.enabled $recoveryFile }}
+        - {name: recovery-report, mountPath: /run/mainstay/recovery, readOnly: true}
+        {{- end }}
         {{- range $i, $name := .Values.etcd.secrets }}
         - {name: etcd-secret-{{ $i }}, mountPath: /run/mainstay/etcd-secrets/{{ $name }}, readOnly: true}
         {{- end }}

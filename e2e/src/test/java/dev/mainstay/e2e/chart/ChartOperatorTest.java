@@ -29,7 +29,8 @@ class ChartOperatorTest {
     JsonNode operator = pod.at("/containers/0");
     assertThat(mounts(sidecar))
         .containsExactly("host-etcd ro", "host-k3s ro", "host-rke2 ro", "etcd rw");
-    assertThat(mounts(operator)).containsExactly("api-access ro", "state rw", "tmp rw", "etcd ro");
+    assertThat(mounts(operator))
+        .containsExactly("api-access ro", "state rw", "tmp rw", "etcd ro", "recovery-report ro");
     assertThat(pod.path("automountServiceAccountToken").asBoolean(true)).isFalse();
     for (JsonNode container : List.of(sidecar, operator)) {
       JsonNode context = container.path("securityContext");

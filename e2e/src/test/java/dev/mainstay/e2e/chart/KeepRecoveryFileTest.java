@@ -35,6 +35,7 @@ class KeepRecoveryFileTest {
     builder
         .environment()
         .putAll(Map.of("FROM", from.toString(), "TO", host.toString(), "INTERVAL", "0.05"));
+    builder.environment().put("REPORT", state.resolve("problem").toString());
     script = builder.start();
   }
 
@@ -83,7 +84,27 @@ class KeepRecoveryFileTest {
 
     // Then
     await().untilAsserted(() -> assertThat(state.resolve("log")).content().contains("chmod go-w"));
+    await()
+        .untilAsserted(() -> assertThat(state.resolve("problem")).content().contains("chmod go-w"));
     assertThat(copy).hasContent("old");
+  }
+
+  @Test
+  void failedCopyIsReportedUntilItWorks() throws IOException {
+    // Given
+    Path obstacle = Files.createDirectory(host.resolve(".recovery.next"));
+    Path report = state.resolve("problem");
+
+    // When
+    Files.writeString(from, "new");
+
+    // Then
+    await()
+        .untilAsserted(
+            () -> assertThat(report).content().contains(".recovery.next", "seLinuxType"));
+    Files.delete(obstacle);
+    await().untilAsserted(() -> assertThat(report).doesNotExist());
+    assertThat(copy).hasContent("new");
   }
 
   @Test
@@ -93,7 +114,7 @@ class KeepRecoveryFileTest {
 
     // Then
     assertThat(sidecar.path("volumeMounts").findValuesAsText("name"))
-        .containsExactly("state", "host-recovery");
+        .containsExactly("state", "host-recovery", "recovery-report");
     assertThat(sidecar.at("/securityContext/capabilities").toString())
         .isEqualTo("{\"drop\":[\"ALL\"]}");
   }

@@ -44,6 +44,7 @@ public final class EtcdMemory {
   private final Map<String, Kept> loaded;
   private final Map<String, Kept> latest = new TreeMap<>();
   private volatile @Nullable RecoveryFile steps;
+  private volatile String stepsProblem = "";
 
   /**
    * The members to ask, and the changes that may not be written to the resource yet.
@@ -103,9 +104,18 @@ public final class EtcdMemory {
   /** Leaves the file for the sidecar, if it says something new. As quick as {@link #observed}. */
   synchronized void offer(RecoveryFile next) {
     RecoveryFile before = steps;
-    if (before == null || next.supersedes(before)) {
+    if (before == null || next.supersedes(before) || !stepsProblem.isEmpty()) {
       steps = next;
       threads.execute(this::saveSteps);
+    }
+  }
+
+  /** Why the node has no current recovery file, or empty text. {@code sidecar}: its report. */
+  public String recoveryFileProblem(Path sidecar) {
+    try {
+      return stepsProblem.isEmpty() ? Files.readString(sidecar).strip() : stepsProblem;
+    } catch (IOException e) {
+      return ""; // the sidecar leaves a report only while it fails
     }
   }
 
@@ -137,10 +147,16 @@ public final class EtcdMemory {
         replace(
             file.resolveSibling("recovery.txt"),
             Objects.requireNonNull(steps).text().getBytes(StandardCharsets.UTF_8));
+        stepsProblem = "";
       } catch (IOException e) {
-        LOG.atWarn()
-            .addKeyValue("error", e.getMessage())
-            .log("recovery steps not written; the node keeps its older file");
+        if (stepsProblem.isEmpty()) {
+          LOG.atWarn()
+              .addKeyValue("error", e.getMessage())
+              .log("recovery steps not written; the node keeps its older file");
+        }
+        stepsProblem =
+            "the operator cannot write its volume state (%s). Check the kubelet's disk"
+                .formatted(e.getMessage());
       }
     }
   }

@@ -6,8 +6,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Disruption;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.etcd.report.History;
+import dev.mainstay.operator.etcd.report.ReadyNote;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Resync;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +64,19 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private final EtcdSource source;
   private final Backups backups;
+  private final Function<List<NodeFact>, Optional<String>> recoveryFileProblem;
   private final EventRecorder events;
   private final Clock clock;
 
   public EtcdTopologyReconciler(
-      EtcdSource source, Backups backups, EventRecorder events, Clock clock) {
+      EtcdSource source,
+      Backups backups,
+      Function<List<NodeFact>, Optional<String>> recoveryFileProblem,
+      EventRecorder events,
+      Clock clock) {
     this.source = source;
     this.backups = backups;
+    this.recoveryFileProblem = recoveryFileProblem;
     this.events = events;
     this.clock = clock;
   }
@@ -106,7 +115,10 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
             topology,
             status(topology, seen, before),
             seen.filter(s -> watched && !source.factory(name).isStale(s)));
-    EtcdTopologyStatus now = step.status();
+    Optional<String> unwritten =
+        seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()));
+    EtcdTopologyStatus now =
+        unwritten.map(note -> ReadyNote.add(step.status(), note)).orElse(step.status());
     boolean news = !sameMeaning(now, before);
     boolean alive = !Objects.equals(probe(now), probe(before));
     boolean write = news || (alive && sinceProbe(before).compareTo(HEARTBEAT) >= 0);
@@ -116,6 +128,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     // Events come after the write. If the write fails, it is repeated, and the Events would be too.
     if (news && !topology.getSpec().paused()) {
       record(topology, before, now);
+      unwritten
+          .filter(note -> !ReadyNote.has(before, note))
+          .ifPresent(note -> events.warning(topology, EtcdReason.RECOVERY_FILE_NOT_WRITTEN, note));
     }
     step.afterWrite().run();
     Duration next = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? now : before);

@@ -15,6 +15,7 @@ import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.KubeBackupPods;
+import dev.mainstay.operator.etcd.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.kube.KubeEventRecorder;
@@ -80,6 +81,8 @@ public final class Main {
   private final Surroundings surroundings;
   private final MetricsPort etcdMetrics;
   private final EtcdWatches etcd;
+  private final Supplier<String> recoveryFileProblem;
+  private final RecoveryFileProblems recoveryFiles;
   private final Optional<PoolDependencies> pools;
   private final KnownPools knownPools;
   private final PrometheusMeterRegistry registry =
@@ -119,6 +122,16 @@ public final class Main {
             settings.httpPort(),
             () -> targets.token().token(),
             threads);
+    var memory = new EtcdMemory(settings.stateDir(), json, threads);
+    recoveryFileProblem = () -> memory.recoveryFileProblem(settings.recoveryReport()) + "\n";
+    recoveryFiles =
+        new RecoveryFileProblems(
+            node ->
+                IpAddress.parse(node.address())
+                    .flatMap(
+                        at -> fetcher.text(at, settings.httpPort(), RecoveryFileProblems.PATH)),
+            threads,
+            nanos);
     etcd =
         new EtcdWatches(
             watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
@@ -130,7 +143,7 @@ public final class Main {
             settings.node(),
             registry,
             new FaultTolerance(observer, clock),
-            new EtcdMemory(settings.stateDir(), json, threads),
+            memory,
             settings.httpPort());
     var agents = new Agents(() -> targets.token().token(), threads, nanos);
     knownPools = new KnownPools(agents);
@@ -246,6 +259,7 @@ public final class Main {
                 events,
                 json,
                 clock),
+            recoveryFiles::message,
             events,
             clock),
         new TokenSecret(client, settings.namespace(), clock),
@@ -289,6 +303,7 @@ public final class Main {
               return registry.scrape();
             })
         .text(MetricsPort.PATH, etcdMetrics::excerpt)
+        .text(RecoveryFileProblems.PATH, recoveryFileProblem)
         .json("/observations", reports::observations)
         .report(
             "/status",

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param apiPort of the API servers on the nodes; used only to find a server for the operator
  *     itself
  * @param stateDir where the last topology is kept for a restart without API server
+ * @param recoveryReport where the sidecar says why it cannot copy the recovery file
  * @param etcdCertificates folder with ca.crt, client.crt and client.key
  * @param etcdSecrets folder with one folder for each Secret that the chart names
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
@@ -49,6 +50,7 @@ public record Settings(
     int httpPort,
     int apiPort,
     Path stateDir,
+    Path recoveryReport,
     Path etcdCertificates,
     Path etcdSecrets,
     int etcdMetricsPort,
@@ -84,6 +86,7 @@ public record Settings(
             reader.port("MAINSTAY_HTTP_PORT", 9430),
             reader.port("MAINSTAY_API_PORT", 6443),
             Path.of(env.getOrDefault("MAINSTAY_STATE_DIR", "/var/lib/mainstay")),
+            Path.of(env.getOrDefault("MAINSTAY_RECOVERY_REPORT", "/run/mainstay/recovery/problem")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_CERT_DIR", "/run/mainstay/etcd")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
             reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381),

@@ -12,7 +12,7 @@ public final class ConditionSet {
   /**
    * Limit of the schema. The API server would refuse the whole status because of a longer message.
    */
-  static final int MAX_MESSAGE = 2048;
+  public static final int MAX_MESSAGE = 2048;
 
   private final TreeMap<String, Condition> byType = new TreeMap<>();
   private final long generation;

@@ -100,6 +100,8 @@ public enum EtcdReason implements Reason {
   RESTORE_FAILED("RestoreFailed"),
   DATA_DIFFERS("DataDiffers"),
   MEMBERS_DIFFER("MembersDiffer"),
+  // Only an Event.
+  RECOVERY_FILE_NOT_WRITTEN("RecoveryFileNotWritten"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The reconciler beside a simulated etcd of three members, of which cp-1 leads. */
@@ -72,7 +73,7 @@ final class BackedUpCluster implements EventRecorder {
             new ObjectMapper(),
             prober.time);
     var _ =
-        new EtcdTopologyReconciler(prober, backups, this, prober.time)
+        new EtcdTopologyReconciler(prober, backups, _ -> Optional.empty(), this, prober.time)
             .reconcile(topology, this::write);
   }
 

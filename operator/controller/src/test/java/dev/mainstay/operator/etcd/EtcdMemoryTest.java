@@ -29,6 +29,24 @@ class EtcdMemoryTest {
   @TempDir Path folder;
 
   @Test
+  void recoveryFileThatCannotBeWrittenIsReportedAndTriedAgain() throws Exception {
+    // Given
+    var memory = new EtcdMemory(folder, JSON, Runnable::run);
+    var steps = new RecoveryFile(SimulatedEtcd.START, "same");
+    Path obstacle = Files.createDirectory(folder.resolve("recovery.txt.new"));
+
+    // When
+    memory.offer(steps);
+
+    // Then
+    assertThat(memory.recoveryFileProblem(folder.resolve("none"))).contains("cannot write");
+    Files.delete(obstacle);
+    memory.offer(steps);
+    assertThat(folder.resolve("recovery.txt")).exists();
+    assertThat(memory.recoveryFileProblem(folder.resolve("none"))).isEmpty();
+  }
+
+  @Test
   void membersAndHistoryAreKnownAfterRestart() {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);

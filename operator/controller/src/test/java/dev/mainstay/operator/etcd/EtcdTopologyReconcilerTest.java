@@ -30,6 +30,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -330,12 +332,33 @@ class EtcdTopologyReconcilerTest {
     assertThat(replica.writes - before).isLessThanOrEqualTo(2);
   }
 
+  @Test
+  void recoveryFileProblemIsReportedOnceAndUntilItsNodeWithdrawsIt() {
+    // Given
+    var leader = new Replica(prober);
+    leader.recoveryPages = Map.of("cp-1", "\n", "cp-2", "disk full\n", "cp-3", "other\n");
+    leader.rounds(3);
+
+    // When: the replicas no longer answer
+    leader.recoveryPages = Map.of();
+    leader.rounds(40);
+
+    // Then
+    assertThat(leader.status().conditions())
+        .anyMatch(c -> c.message().contains("not written on cp-2, cp-3. cp-2 reports: disk full."));
+    assertThat(leader.events).containsOnlyOnce("warning RecoveryFileNotWritten");
+    leader.recoveryPages = Map.of("cp-2", "\n", "cp-3", "\n");
+    leader.rounds(40);
+    assertThat(leader.status().conditions()).noneMatch(c -> c.message().contains("recovery file"));
+  }
+
   /** The replica that leads, with the object that the API server stores. */
   private static final class Replica implements EventRecorder {
     final SimulatedProber prober;
     final EtcdTopologyReconciler reconciler;
     final List<String> events = new ArrayList<>();
     List<Endpoint> endpoints = List.of();
+    Map<String, String> recoveryPages = Map.of();
     boolean paused;
     boolean conflict;
     int writes;
@@ -357,6 +380,11 @@ class EtcdTopologyReconcilerTest {
                   this,
                   new ObjectMapper(),
                   prober.time),
+              new RecoveryFileProblems(
+                      node -> Optional.ofNullable(recoveryPages.get(node.name())),
+                      Runnable::run,
+                      () -> prober.time.millis() * 1_000_000)
+                  ::message,
               this,
               prober.time);
     }

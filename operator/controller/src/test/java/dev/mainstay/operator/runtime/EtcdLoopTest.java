@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.training.Refusal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +48,20 @@ class EtcdLoopTest {
     // Then
     loop.awaitCondition(TOPOLOGIES, "FaultTolerant", "True ToleranceSufficient");
     assertThat(loop.conditions(TOPOLOGIES)).containsEntry("Ready", "True Healthy");
+  }
+
+  @Test
+  void reportOfTheRecoverySidecarReachesTheResource(@TempDir Path sidecar) throws Exception {
+    // Given
+    Path report = Files.writeString(sidecar.resolve("problem"), "Permission denied\n");
+
+    // When
+    loop.start(Map.of("MAINSTAY_RECOVERY_REPORT", report.toString()));
+
+    // Then
+    loop.eventually(
+        () -> assertThat(loop.events()).contains("Warning EtcdTopology RecoveryFileNotWritten"));
+    assertThat(loop.versions(TOPOLOGIES, "main").toString()).contains("reports: Permission denied");
   }
 
   @Test

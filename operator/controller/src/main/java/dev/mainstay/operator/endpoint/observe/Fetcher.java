@@ -49,7 +49,7 @@ public final class Fetcher {
    * The page {@code http://host:port/path}; empty if no complete answer with status 200 arrives
    * within a second.
    */
-  Optional<String> text(IpAddress host, int port, String path) {
+  public Optional<String> text(IpAddress host, int port, String path) {
     String secret = token.get();
     if (secret.indexOf('\n') >= 0 || secret.indexOf('\r') >= 0) {
       throw new IllegalArgumentException("the status token has more than one line");

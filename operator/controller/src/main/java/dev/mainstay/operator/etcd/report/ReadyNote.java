@@ -1,0 +1,46 @@
+package dev.mainstay.operator.etcd.report;
+
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.Excerpt;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A warning at the end of the message of Ready. It has no condition of its own, because released
+ * CRDs allow 16 and all are in use. After a rollback the operator would keep a 17th, and the API
+ * server would refuse every status.
+ */
+public final class ReadyNote {
+  private ReadyNote() {}
+
+  public static EtcdTopologyStatus add(EtcdTopologyStatus status, String note) {
+    return status.withBackup(
+        status.backup(),
+        conditions(status).stream()
+            .map(c -> c.type().equals(ConditionType.READY.text()) ? noted(c, note) : c)
+            .toList());
+  }
+
+  public static boolean has(@Nullable EtcdTopologyStatus status, String note) {
+    return status != null
+        && conditions(status).stream().anyMatch(c -> String.valueOf(c.message()).endsWith(note));
+  }
+
+  private static Condition noted(Condition ready, String note) {
+    return new Condition(
+        ready.type(),
+        ready.status(),
+        ready.reason(),
+        Excerpt.cut(ready.message() + " " + note, ConditionSet.MAX_MESSAGE),
+        ready.observedGeneration(),
+        ready.lastTransitionTime());
+  }
+
+  private static List<Condition> conditions(EtcdTopologyStatus status) {
+    return Objects.requireNonNullElse(status.conditions(), List.of());
+  }
+}
