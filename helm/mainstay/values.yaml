@@ -59,6 +59,9 @@ addressPools:
   # Also serves Services without a loadBalancerClass. No other load balancer may then serve them.
   servicesWithoutClass: false
 
+# For the pods with host folders. Set spc_t where the container runtime enforces SELinux.
+seLinuxType: ""
+
 imagePullSecrets: []
 
 # On every object of the chart; the annotations not on the CRDs.

@@ -5,7 +5,7 @@ The kubelet would replace $(NODE_NAME) in it by the node of the operator, so eac
 {{- define "mainstay.backup" -}}
 {{- $backup := .Values.backup -}}
 {{- $files := .Values.etcd.certificates -}}
-{{- dict
+{{- $settings := dict
   "image" (include "mainstay.image" (list . .Values.operator.image))
   "etcdImage" ($backup.image | default "")
   "hostPath" ($backup.hostPath | default "/var/lib/mainstay/etcd")
@@ -13,6 +13,7 @@ The kubelet would replace $(NODE_NAME) in it by the node of the operator, so eac
   "keys" (ne (toString $backup.keys) "false")
   "etcdSecrets" .Values.etcd.secrets
   "certificates" (dict "hostPath" $files.hostPath "ca" $files.ca "certificate" $files.certificate "key" $files.key
-    "anyOwner" (ne (toString $files.anyOwner) "false"))
-  | toJson | replace "$" "$$" -}}
+    "anyOwner" (ne (toString $files.anyOwner) "false")) -}}
+{{- with .Values.seLinuxType }}{{ $_ := set $settings "seLinuxType" . }}{{ end -}}
+{{- $settings | toJson | replace "$" "$$" -}}
 {{- end }}

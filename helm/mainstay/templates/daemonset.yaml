@@ -59,6 +59,10 @@ spec:
         runAsGroup: 10098
         seccompProfile:
           type: RuntimeDefault
+        {{- if and $certificates.enabled .Values.seLinuxType }}
+        seLinuxOptions:
+          type: {{ .Values.seLinuxType | quote }}
+        {{- end }}
       {{- if $certificates.enabled }}
       initContainers:
       # restartPolicy Always makes it a sidecar that has begun before the operator starts.
@@ -132,6 +136,9 @@ spec:
         {{- end }}
         {{- with $pullSecrets }}
         - {name: MAINSTAY_IMAGE_PULL_SECRETS, value: {{ join "," . | quote }}}
+        {{- end }}
+        {{- with .Values.seLinuxType }}
+        - {name: MAINSTAY_SELINUX_TYPE, value: {{ . | quote }}}
         {{- end }}
         - {name: MAINSTAY_HTTP_PORT, value: {{ $operator.port | quote }}}
         {{- with $operator.apiServerPort }}

@@ -64,6 +64,21 @@ class ChartOperatorTest {
     assertThat(hostPaths(pod)).containsExactly("/etc/kubernetes/pki/etcd");
   }
 
+  @Test
+  void seLinuxTypeIsForThisPodAndThoseThatTheOperatorMakes() {
+    // When
+    JsonNode pod =
+        Chart.podOf(Chart.render(Map.of("seLinuxType", "spc_t", "backup.enabled", true)));
+
+    // Then
+    assertThat(pod.at("/securityContext/seLinuxOptions/type").asText()).isEqualTo("spc_t");
+    var environment = Chart.environment(pod.at("/containers/0"));
+    assertThat(environment).containsEntry("MAINSTAY_SELINUX_TYPE", "spc_t");
+    assertThat(environment.get("MAINSTAY_BACKUP")).contains("\"seLinuxType\":\"spc_t\"");
+    assertThat(Chart.podOf(Chart.render(Map.of("backup.enabled", true))).toString())
+        .doesNotContain("seLinuxOptions", "SELINUX", "seLinuxType\\\"");
+  }
+
   /** Talos can create folders only below these two. */
   @Test
   void foldersOfTheHostCanBeCreatedWithReadOnlyRoot() {

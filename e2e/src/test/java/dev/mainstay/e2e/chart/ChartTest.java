@@ -73,6 +73,7 @@ class ChartTest {
           dataplane.image.digest,             sha256:abc
           dataplane.image.allowedRepositories, registry.example.com/a
           dataplane.image.allowedRepositories[0], 'registry.example.com/a b'
+          seLinuxType,                        'system_u:spc_t'
           imagePullSecrets[0].name,           'a,b'
           etcd.certificates.hostPath,         etc/kubernetes
           etcd.certificates.hostPath,         /etc/../root

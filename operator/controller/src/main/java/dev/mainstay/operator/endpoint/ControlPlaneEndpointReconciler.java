@@ -101,7 +101,13 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   public ControlPlaneEndpointReconciler(EndpointDependencies on) {
     this.on = on;
     this.dataPlane =
-        new DataPlane(on.namespace(), on.images(), on.pullSecrets(), on.ca(), on.pagePort());
+        new DataPlane(
+            on.namespace(),
+            on.images(),
+            on.pullSecrets(),
+            on.seLinuxType(),
+            on.ca(),
+            on.pagePort());
     this.reporter = new Reporter(on.events(), on.clock(), dataPlane::provider);
     this.allocations = new Allocations(on.json(), on.namespace());
     this.drift = new Drift(on.json());
@@ -132,6 +138,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       int pagePort,
       DataPlaneImages images,
       List<String> pullSecrets,
+      String seLinuxType,
       Supplier<String> ca,
       Supplier<Layout> layout,
       EndpointObserver observer,

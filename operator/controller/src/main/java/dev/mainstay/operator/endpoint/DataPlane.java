@@ -37,6 +37,7 @@ final class DataPlane {
   private final String namespace;
   private final DataPlaneImages images;
   private final List<String> pullSecrets;
+  private final String seLinuxType;
   private final Supplier<String> ca;
   private final int pagePort;
 
@@ -51,11 +52,13 @@ final class DataPlane {
       String namespace,
       DataPlaneImages images,
       List<String> pullSecrets,
+      String seLinuxType,
       Supplier<String> ca,
       int pagePort) {
     this.namespace = namespace;
     this.images = images;
     this.pullSecrets = pullSecrets;
+    this.seLinuxType = seLinuxType;
     this.ca = ca;
     this.pagePort = pagePort;
   }
@@ -161,6 +164,7 @@ final class DataPlane {
         spec.nodeLabels(),
         seated,
         pullSecrets,
+        seLinuxType,
         pagePort,
         seen.cluster().layout());
   }

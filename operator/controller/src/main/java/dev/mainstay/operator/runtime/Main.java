@@ -239,6 +239,7 @@ public final class Main {
             settings.httpPort(),
             settings.images(),
             settings.pullSecrets(),
+            settings.seLinuxType(),
             new ClusterCa(client.getConfiguration().getCaCertFile()),
             settings::layout,
             observer,

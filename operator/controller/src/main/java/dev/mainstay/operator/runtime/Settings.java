@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param images that the operands may run
  * @param pullSecrets names of the Secrets of that namespace with which the operands' images are
  *     pulled
+ * @param seLinuxType of the pods with host folders; empty for the default of the runtime
  * @param httpPort of the pages, on the node's network
  * @param apiPort of the API servers on the nodes; used only to find a server for the operator
  *     itself
@@ -47,6 +48,7 @@ public record Settings(
     List<IpAddress> hostAddresses,
     DataPlaneImages images,
     List<String> pullSecrets,
+    String seLinuxType,
     int httpPort,
     int apiPort,
     Path stateDir,
@@ -83,6 +85,7 @@ public record Settings(
                 reader.list("MAINSTAY_DATAPLANE_REPOSITORIES"),
                 reader.text("MAINSTAY_KUBE_VIP_IMAGE")),
             reader.list("MAINSTAY_IMAGE_PULL_SECRETS"),
+            env.getOrDefault("MAINSTAY_SELINUX_TYPE", ""),
             reader.port("MAINSTAY_HTTP_PORT", 9430),
             reader.port("MAINSTAY_API_PORT", 6443),
             Path.of(env.getOrDefault("MAINSTAY_STATE_DIR", "/var/lib/mainstay")),

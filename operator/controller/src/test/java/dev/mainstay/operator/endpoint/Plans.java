@@ -78,6 +78,6 @@ public final class Plans {
   public static ChildSettings settings(
       String image, Map<String, String> selector, Set<String> seated, Layout layout) {
     return new ChildSettings(
-        "main", "mainstay-system", 0, image, selector, seated, List.of(), 9430, layout);
+        "main", "mainstay-system", 0, image, selector, seated, List.of(), "", 9430, layout);
   }
 }

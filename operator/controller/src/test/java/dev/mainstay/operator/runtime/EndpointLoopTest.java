@@ -41,6 +41,19 @@ class EndpointLoopTest {
   }
 
   @Test
+  void exactlyThePodsWithHostFoldersGetTheSeLinuxType() {
+    // When
+    loop.start(Map.of("MAINSTAY_SELINUX_TYPE", "spc_t"));
+
+    // Then
+    loop.eventually(() -> assertThat(loop.names(DAEMON_SETS)).hasSize(3));
+    for (JsonNode daemonSet : loop.objects().list(DAEMON_SETS)) {
+      assertThat(daemonSet.at("/spec/template/spec/securityContext/seLinuxOptions/type").asText())
+          .isEqualTo(daemonSet.findValues("hostPath").isEmpty() ? "" : "spc_t");
+    }
+  }
+
+  @Test
   void firstRollOutEndsReady() {
     // When
     loop.start();

@@ -96,6 +96,7 @@ public record BackupPod(
                 new VolumeBuilder().withName("scratch").withNewEmptyDir().endEmptyDir().build(),
                 hostPath(
                     "backups", settings.folder(topology.getName(), spec), "DirectoryOrCreate"));
+    Operand.setSeLinuxType(pod, settings.seLinuxType());
     ContainerBuilder take = take(topology, spec, task);
     credentials(pod, take, spec);
     String secret = task.secret();

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param keys whether the cluster's keys go off-site too
  * @param etcdSecrets with credentials for an external etcd
  * @param certificates of a stacked etcd, on the nodes
+ * @param seLinuxType of the pods; empty for the default of the runtime
  */
 public record BackupSettings(
     String image,
@@ -22,9 +23,15 @@ public record BackupSettings(
     List<String> secrets,
     boolean keys,
     List<String> etcdSecrets,
-    Certificates certificates) {
+    Certificates certificates,
+    String seLinuxType) {
 
   private static final int USUAL_PORT = 2379;
+
+  public BackupSettings {
+    // The chart leaves it out unless it is set.
+    seLinuxType = seLinuxType == null ? "" : seLinuxType;
+  }
 
   /** The names may contain $(NODE_NAME). {@code anyOwner}: whether DAC_OVERRIDE is allowed. */
   public record Certificates(

@@ -133,7 +133,8 @@ public record TlsFiles(
     String remedy =
         problem.endsWith("permission denied")
             ? "Set the chart's value etcd.certificates.anyOwner to true. If it is, SELinux or"
-                + " AppArmor on that node refuses the container etcd-certificates."
+                + " AppArmor on that node refuses the container etcd-certificates. For SELinux,"
+                + " set seLinuxType to spc_t."
             : "Name the folder and the files in the chart's value etcd.certificates:"
                 + " docs/distributions.md.";
     return new EtcdCallException(

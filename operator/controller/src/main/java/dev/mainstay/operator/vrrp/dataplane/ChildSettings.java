@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param seated nodes that run VRRP. They keep their pods until the operator has removed their
  *     keepalived configuration, also if they lose the labels
  * @param pullSecrets names of image pull secrets in that namespace
+ * @param seLinuxType of the pods with host folders; empty for the default of the runtime
  * @param pagePort of the replicas' pages, where the agents learn which nodes are excluded
  * @param layout of the nodes' files
  */
@@ -31,6 +32,7 @@ public record ChildSettings(
     @Nullable Map<String, String> nodeSelector,
     Set<String> seated,
     List<String> pullSecrets,
+    String seLinuxType,
     int pagePort,
     Layout layout) {
   public ChildSettings {
@@ -53,6 +55,15 @@ public record ChildSettings(
 
   private ChildSettings placed(@Nullable Map<String, String> selector, Set<String> nodes) {
     return new ChildSettings(
-        endpoint, namespace, slot, vipImage, selector, nodes, pullSecrets, pagePort, layout);
+        endpoint,
+        namespace,
+        slot,
+        vipImage,
+        selector,
+        nodes,
+        pullSecrets,
+        seLinuxType,
+        pagePort,
+        layout);
   }
 }

@@ -45,6 +45,7 @@ public final class NodeAgent {
             .withContainers(others)
             .withVolumes(
                 run(), networkSettings(), vipConfig(settings.endpoint()), acceptedTokens());
+    Operand.setSeLinuxType(pod, settings.seLinuxType());
     ContainerBuilder agent = agent(settings);
     // k3s and RKE2 have no such file, and would get an empty folder of its name.
     if (!settings.layout().rancher()) {

@@ -195,6 +195,17 @@ public final class Operand {
         .withSeccompProfile(new SeccompProfile(null, "RuntimeDefault"));
   }
 
+  /** For the whole pod, because its containers share files and may signal each other. */
+  public static void setSeLinuxType(PodSpecBuilder pod, String type) {
+    if (!type.isEmpty()) {
+      pod.editOrNewSecurityContext()
+          .withNewSeLinuxOptions()
+          .withType(type)
+          .endSeLinuxOptions()
+          .endSecurityContext();
+    }
+  }
+
   /** Asks for a page on loopback. The API server's defaults are named, too. */
   public static ProbeBuilder probe(String path, int port, int periodSeconds, int failures) {
     return new ProbeBuilder()

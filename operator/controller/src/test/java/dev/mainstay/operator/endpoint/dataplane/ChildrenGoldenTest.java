@@ -76,6 +76,7 @@ class ChildrenGoldenTest {
             Map.of("role", "cp"),
             Set.of(),
             List.of("pull"),
+            "",
             9430,
             Layout.KUBEADM);
 

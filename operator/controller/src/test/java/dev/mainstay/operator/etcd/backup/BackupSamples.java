@@ -21,7 +21,8 @@ public final class BackupSamples {
           true,
           List.of("etcd-client"),
           new BackupSettings.Certificates(
-              "/etc/kubernetes/pki/etcd", "ca.crt", "client.crt", "client.key", true));
+              "/etc/kubernetes/pki/etcd", "ca.crt", "client.crt", "client.key", true),
+          "");
 
   private BackupSamples() {}
 
