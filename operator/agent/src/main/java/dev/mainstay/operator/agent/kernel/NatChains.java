@@ -61,7 +61,7 @@ public final class NatChains {
     return found;
   }
 
-  private static ByteBuffer attribute(ByteBuffer attributes, int type) {
+  static ByteBuffer attribute(ByteBuffer attributes, int type) {
     int at = 0;
     while (at + HEADER <= attributes.limit()) {
       int length = Math.max(HEADER, attributes.getChar(at));
@@ -74,7 +74,7 @@ public final class NatChains {
   }
 
   /** Without the closing zero. */
-  private static String text(ByteBuffer attributes, int type) {
+  static String text(ByteBuffer attributes, int type) {
     ByteBuffer value = attribute(attributes, type);
     return value.hasRemaining()
         ? StandardCharsets.UTF_8.decode(value.limit(value.limit() - 1)).toString()

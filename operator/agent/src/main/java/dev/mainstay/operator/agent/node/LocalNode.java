@@ -113,6 +113,15 @@ public final class LocalNode implements Node {
     }
   }
 
+  @Override
+  public String nftStamp(Family family, String table) {
+    try {
+      return NftRules.stamp(family, table);
+    } catch (IOException e) {
+      return ""; // nft fails for the same cause, and its error is reported
+    }
+  }
+
   /** Java itself can send only SIGTERM and SIGKILL. */
   @Override
   public void signal(long pid, String name) {

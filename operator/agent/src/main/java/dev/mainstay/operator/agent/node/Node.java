@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,12 @@ public interface Node {
 
   /** Number of rules in a table of nftables, of any family; 0 if the kernel does not tell. */
   int nftRules(String table);
+
+  /**
+   * Changes when the table gains or loses rules, or is replaced: a firewall may load a copy that
+   * somebody saved long ago.
+   */
+  String nftStamp(Family family, String table);
 
   /** {@code name}: as the command kill understands it. */
   void signal(long pid, String name);

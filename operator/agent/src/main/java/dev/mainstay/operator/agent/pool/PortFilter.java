@@ -18,6 +18,7 @@ final class PortFilter {
   private Map<IpAddress, List<ServicePort>> tried = Map.of();
   private long checked = -CHECK_MILLIS;
   private String problem = "";
+  private String written = "";
 
   PortFilter(PoolHost host, Family family) {
     this.host = host;
@@ -46,7 +47,7 @@ final class PortFilter {
     } else if (now - checked >= CHECK_MILLIS) {
       checked = now;
       int rules = host.node().nftRules(table.name());
-      if (rules != FilterTable.RULES && !installed.isEmpty()) {
+      if (!installed.isEmpty() && (rules != FilterTable.RULES || !written.equals(stamp()))) {
         host.log(
             "somebody has changed the nftables table %s: restoring it".formatted(table.name()));
         installed = Map.of();
@@ -65,11 +66,16 @@ final class PortFilter {
     Node.Output output = host.node().run(List.of("nft", "-f", "-"), table.replace(open));
     if (output.ok()) {
       installed = tried;
+      written = stamp();
     }
     problem =
         output.ok() || open.isEmpty()
             ? ""
             : "nftables refuses the port filter (%s): the kernel needs nf_tables and nft_ct"
                 .formatted(output.text().lines().findFirst().orElse(""));
+  }
+
+  private String stamp() {
+    return host.node().nftStamp(table.family(), table.name());
   }
 }

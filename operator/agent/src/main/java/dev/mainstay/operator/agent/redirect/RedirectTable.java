@@ -36,7 +36,12 @@ public record RedirectTable(PortSlot slot, Family family) {
   }
 
   private ConfigWord table() {
-    return joined(ip(), word(" mainstay_"), whole(slot.number()));
+    return joined(ip(), word(" "), shortName());
+  }
+
+  /** Without its family. */
+  ConfigWord shortName() {
+    return joined(word("mainstay_"), whole(slot.number()));
   }
 
   /** Whether the chain is one of this table. */

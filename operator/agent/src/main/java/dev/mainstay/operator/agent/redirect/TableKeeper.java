@@ -27,6 +27,9 @@ final class TableKeeper {
   /** The port for which this process has written the rules; 0 for none. */
   private int rulesPort;
 
+  /** The table's stamp after this process has written the rules. */
+  private String written = "";
+
   private long checked;
   private long searched = -SEARCH_MILLIS;
 
@@ -65,6 +68,10 @@ final class TableKeeper {
 
   void flush() {
     absent = false;
+    if (rulesPort > 0 && !written.equals(stamp())) {
+      entries = "";
+      rulesPort = 0;
+    }
     if (!entries.equals(table.flush())) {
       String error = node.nft(table.flush());
       entries = error.isEmpty() || error.contains("No such file") ? table.flush() : "";
@@ -79,12 +86,16 @@ final class TableKeeper {
       return true;
     }
     checked = millis;
-    return node.nft(table.check()).isEmpty();
+    return written.equals(stamp()) && node.nft(table.check()).isEmpty();
+  }
+
+  private String stamp() {
+    return node.nftStamp(table.family(), table.shortName().text());
   }
 
   /** Returns the error of nft, or empty text. */
   private String write(String wanted, int port) {
-    if (port == rulesPort && node.nft(wanted).isEmpty()) {
+    if (port == rulesPort && written.equals(stamp()) && node.nft(wanted).isEmpty()) {
       return "";
     }
     boolean findsSockets = create(port, true).ok();
@@ -96,6 +107,7 @@ final class TableKeeper {
       log.accept("the kernel lacks the module nft_socket: the redirect needs a running agent");
     }
     rulesPort = port;
+    written = stamp();
     String error = node.nft(wanted);
     if (error.isEmpty()) {
       log.accept(

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import java.io.IOException;
@@ -50,6 +51,8 @@ public final class FakeNode implements Node, Time {
 
   /** Number of rules in each table of nftables but those in {@link #rulesByTable}. */
   public int rules;
+
+  public String stamp = "";
 
   public final Map<String, Integer> rulesByTable = new HashMap<>();
 
@@ -154,6 +157,11 @@ public final class FakeNode implements Node, Time {
   @Override
   public int nftRules(String table) {
     return rulesByTable.getOrDefault(table, rules);
+  }
+
+  @Override
+  public String nftStamp(Family family, String table) {
+    return stamp;
   }
 
   @Override

@@ -221,6 +221,21 @@ class PoolAgentTest {
     assertThat(pool.node.loaded).endsWith(NO_TABLE);
   }
 
+  @Test
+  void savedCopyOfTheFilterIsReplacedOnce() throws IOException {
+    // Given
+    pool.begin(USED);
+    pool.node.loaded.clear();
+    pool.node.stamp = "other";
+
+    // When
+    pool.run(4500);
+
+    // Then
+    assertThat(pool.node.loaded).hasSize(1);
+    assertThat(pool.isReleased()).isTrue();
+  }
+
   @ParameterizedTest(name = "{0} rules: written {1} times")
   @CsvSource({"8, 0", "0, 1", "7, 1"})
   void filterIsWrittenOnlyIfDamaged(int rules, int writes) throws IOException {

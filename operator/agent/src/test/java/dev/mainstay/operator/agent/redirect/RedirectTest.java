@@ -60,6 +60,22 @@ class RedirectTest {
     assertThat(transactions()).hasSize(2);
   }
 
+  @ParameterizedTest(name = "load balancer works: {0}")
+  @CsvSource({"true", "false"})
+  void entriesOfASavedCopyAreReplacedOnce(boolean works) {
+    // Given
+    rounds(1, true);
+    rounds(1, works);
+    node.done.clear();
+    node.stamp = "other";
+
+    // When
+    rounds(5, works);
+
+    // Then
+    assertThat(node.done).filteredOn(line -> line.startsWith("nft flush set")).hasSize(1);
+  }
+
   @Test
   void kernelWithoutSocketModuleRedirectsAllTheSame() {
     // Given

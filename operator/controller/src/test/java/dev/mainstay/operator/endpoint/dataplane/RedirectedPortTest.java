@@ -204,6 +204,24 @@ class RedirectedPortTest extends ImageTestBase {
         .containsExactly("client 192.0.2.100 balancer");
   }
 
+  @Test
+  void savedCopyAndEmptiedTableAreRepaired() throws IOException {
+    assertThat(
+            run(
+                """
+                healthy
+                agent
+                ip netns exec node nft list ruleset | sed '1i flush ruleset
+                  /elements/d' | ip netns exec node nft -f -
+                await_redirect
+                ask client 192.0.2.100
+                ip netns exec node nft flush table ip mainstay_0
+                await 'ip netns exec node nft list ruleset | grep -c "goto opening"' 1
+                ask client 192.0.2.100
+                """))
+        .containsExactly("client 192.0.2.100 balancer", "client 192.0.2.100 balancer");
+  }
+
   private List<String> run(String script) throws IOException {
     return DataPlaneImage.nodes(directory, "one-node", ". /check/redirect.sh\n" + script);
   }
