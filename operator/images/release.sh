@@ -71,7 +71,7 @@ Without a registry, on each control-plane node instead:
 
     gunzip -c mainstay-$version-image-ARCH.tar.gz | ctr -n k8s.io images import -
 
-ARCH is amd64 or arm64. With CRI-O, use \`podman load\` in place of ctr. Then install the chart, or upgrade to it:
+ARCH is amd64 or arm64. CRI-O has no ctr: see docs/install.md. Then install the chart, or upgrade to it:
 
     helm upgrade --install mainstay mainstay-$version.tgz --namespace mainstay-system --create-namespace \\
       --reset-then-reuse-values
