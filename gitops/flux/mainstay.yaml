@@ -1,4 +1,4 @@
-# Three parts, one after the other: the CRDs, the operator, and the resources. Flux needs no health check: it
+# Three parts: first the CRDs, then the operator and the resources. The resources need no health check: Flux
 # reads the conditions Ready, Reconciling and Stalled.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
@@ -13,6 +13,7 @@ kind: Kustomization
 metadata: {name: mainstay-crds, namespace: flux-system}
 spec:
   interval: 10m
+  retryInterval: 1m
   sourceRef: {kind: GitRepository, name: mainstay}
   path: ./crds/generated
   prune: false
@@ -23,6 +24,7 @@ kind: Kustomization
 metadata: {name: mainstay, namespace: flux-system}
 spec:
   interval: 10m
+  retryInterval: 1m
   dependsOn: [{name: mainstay-crds}]
   sourceRef: {kind: GitRepository, name: mainstay}
   path: ./gitops/flux/operator
@@ -35,7 +37,9 @@ kind: Kustomization
 metadata: {name: control-plane, namespace: flux-system}
 spec:
   interval: 10m
-  dependsOn: [{name: mainstay}]
+  retryInterval: 1m
+  # Not the operator: a release that fails must not hold back a change of the endpoint.
+  dependsOn: [{name: mainstay-crds}]
   sourceRef: {kind: GitRepository, name: mainstay}
   path: ./gitops/control-plane
   prune: false

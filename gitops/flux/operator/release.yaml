@@ -14,6 +14,18 @@ spec:
       chart: ./helm/mainstay
       reconcileStrategy: Revision # the version of the chart changes only with a release
       sourceRef: {kind: GitRepository, name: mainstay, namespace: flux-system}
+  # By default, a release that has failed stays failed until the next commit.
+  install: {strategy: {name: RetryOnFailure, retryInterval: 1m}}
+  upgrade: {strategy: {name: RetryOnFailure, retryInterval: 1m}}
+  # Every commit is an upgrade, and by default Flux would wait for the pod of a node that is down. So wait for a
+  # majority. Only two pods are replaced at a time, so an image that does not start never gets one.
+  healthCheckExprs:
+  - apiVersion: apps/v1
+    kind: DaemonSet
+    current: >-
+      status.?observedGeneration.orValue(0) == metadata.generation &&
+      status.?updatedNumberScheduled.orValue(0) * 2 > status.desiredNumberScheduled &&
+      status.?numberAvailable.orValue(0) * 2 > status.desiredNumberScheduled
   values:
     crds: {enabled: false}
     # Change both: the image that make push has pushed.

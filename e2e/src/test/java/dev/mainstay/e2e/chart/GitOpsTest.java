@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The files for Argo CD and Flux name the parts that {@code InstallationE2E} installs, in the same
- * order. This cannot show that the two tools accept the files.
+ * The files for Argo CD and Flux name the parts that {@code InstallationE2E} installs. This cannot
+ * show that the two tools accept the files; {@code GitOpsE2E} shows it for Flux.
  */
 class GitOpsTest {
   @Test
@@ -30,7 +30,7 @@ class GitOpsTest {
   }
 
   @Test
-  void fluxWaitsForEachPartBeforeTheNext() throws IOException {
+  void fluxHoldsBackOperatorAndResourcesOnlyForTheCrds() throws IOException {
     assertThat(objects("flux/mainstay.yaml", "Kustomization"))
         .allMatch(part -> part.at("/spec/wait").asBoolean())
         .extracting(
@@ -40,7 +40,7 @@ class GitOpsTest {
         .containsExactly(
             tuple("mainstay-crds", "", "./crds/generated"),
             tuple("mainstay", "mainstay-crds", "./gitops/flux/operator"),
-            tuple("control-plane", "mainstay", "./gitops/control-plane"));
+            tuple("control-plane", "mainstay-crds", "./gitops/control-plane"));
   }
 
   @Test
