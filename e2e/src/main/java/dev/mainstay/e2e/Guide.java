@@ -23,7 +23,13 @@ public final class Guide {
   /** The same for IPv6. */
   private static final String IPV6_ADDRESS = "fd00:172:30::100";
 
-  /** Example for the IPv6 address of the node that runs a block. */
+  /** Example for the subnet of the nodes. */
+  private static final String SUBNET = "172.30.0.0/24";
+
+  /** Example for the address of the node that runs a block. */
+  private static final String NODE = "172.30.0.11";
+
+  /** The same for IPv6. */
   private static final String IPV6_NODE = "fd00:172:30::11";
 
   /** Server name that the pages use as an example. */
@@ -48,6 +54,7 @@ public final class Guide {
               .map(block -> block.replaceAll("(?m)^```.*\\n?", ""))
               .map(block -> block.replace(ADDRESS, cluster.virtualIp(0)))
               .map(block -> block.replace(IPV6_ADDRESS, cluster.virtualIp(Family.IPV6, 0)))
+              .map(block -> block.replace(SUBNET, cluster.subnet().cidr()))
               .map(block -> block.replace(OLD_SERVER, "cp.lab"))
               .toList();
     } catch (IOException e) {
@@ -86,7 +93,8 @@ public final class Guide {
 
   /** Runs a block on this node only. */
   public String run(int block, LabNode node) {
-    return run(blocks.get(block).replace(IPV6_NODE, node.address(Family.IPV6)), node);
+    String commands = blocks.get(block).replace(NODE, node.address());
+    return run(commands.replace(IPV6_NODE, node.address(Family.IPV6)), node);
   }
 
   /** Runs commands as a block is run. */

@@ -37,10 +37,11 @@ public final class NewCluster {
   /** Adds the virtual IP to the first node and creates a cluster with it as the endpoint. */
   public void create() {
     if (ipv6Only()) {
-      var _ = guide.run(3);
       var _ = guide.run(4);
+      var _ = guide.run(5);
     } else {
       var _ = guide.run(0);
+      var _ = guide.run(1);
     }
   }
 
@@ -48,7 +49,7 @@ public final class NewCluster {
   public void join() {
     // Between the two commands, "kubeadm token create" may also print warnings.
     List<String> commands =
-        guide.run(1).lines().filter(line -> line.startsWith("kubeadm join ")).toList();
+        guide.run(2).lines().filter(line -> line.startsWith("kubeadm join ")).toList();
     List<LabNode> workers = cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
     // etcd accepts only one new member at a time.
     Parallel.run(
@@ -69,7 +70,7 @@ public final class NewCluster {
    * Creates the resource with which Mainstay takes over the address. Mainstay must be installed.
    */
   public void protect() {
-    var _ = guide.run(2);
+    var _ = guide.run(3);
   }
 
   private boolean ipv6Only() {
