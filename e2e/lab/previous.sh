@@ -1,27 +1,39 @@
 #!/usr/bin/env bash
-# Makes chart and image of the previous version, for the test that upgrades from it: the chart in
-# e2e/target/lab/previous, the image as mainstay/mainstay:previous.
-#   previous.sh [COMMIT]     without one, the last release; before the first one, a commit before it
+# Makes chart and image of the version from which OperatorUpgradeE2E upgrades: the chart below
+# e2e/target/lab/previous, the image as mainstay/mainstay:previous-COMMIT.
+# MAINSTAY_PREVIOUS names a commit or a tag. The default is the last tag of a release, or else b410acc0.
 set -euo pipefail
+# shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
+# edit FILE SED-SCRIPT
+edit() { [[ ! -f $1 ]] || sed -i "$2" "$1"; }
+
+package() {
+  local modules=:mainstay-operator
+  [[ ! -d operator/backup ]] || modules+=,operator/agent,operator/backup
+  if ! grep -q '<id>unchecked</id>' pom.xml; then
+    # These commits have no switch for the linters, and need the jar of the tests even if it is empty.
+    edit pom.xml '/-Xplugin:ErrorProne/d'
+    edit operator/protocol/pom.xml 's#</goals>#&<configuration><skip>false</skip></configuration>#'
+  fi
+  bash "$LAB/run.sh" ./mvnw -B -pl "$modules" -am -Dunchecked -Dmaven.test.skip -Dspotless.check.skip package
+}
+
 cd "$ROOT"
-commit=${1:-$(git describe --tags --abbrev=0 --match 'v*' HEAD^ 2>/dev/null || echo a90f22d9)}
-git cat-file -e "$commit^{commit}" 2>/dev/null || die 3 "this clone has no commit $commit. Run: git fetch --unshallow --tags"
+wanted=${MAINSTAY_PREVIOUS:-$(git describe --tags --abbrev=0 --match 'v*' HEAD^ 2>/dev/null || echo b410acc0)}
+commit=$(git rev-parse --quiet --verify "$wanted^{commit}") ||
+  die 3 "this clone has no commit $wanted. Check MAINSTAY_PREVIOUS, or run: git fetch --unshallow --tags"
+image=mainstay/mainstay:previous-${commit:0:8}
 folder=$ROOT/e2e/target/lab/previous
-if [[ $(cat "$folder/commit" 2>/dev/null || true) == "$commit" ]] && docker image inspect mainstay/mainstay:previous >/dev/null 2>&1; then
-  say "previous version $commit: up to date"
-  exit 0
-fi
 rm -rf "$folder"
 mkdir -p "$folder"
 git archive "$commit" | tar -x -C "$folder"
 cd "$folder"
-modules=:mainstay-operator
-[[ ! -d operator/backup ]] || modules+=,operator/backup
-options=(-DskipTests -Dspotless.check.skip)
-# The jars must be where the build.sh of that commit looks for them.
-if grep -q target/unchecked operator/images/build.sh; then options=(-Dunchecked -Dmaven.test.skip); fi
-step "package the previous version" bash "$LAB/run.sh" ./mvnw -B -pl "$modules" -am "${options[@]}" package
-step "build its image" bash operator/images/build.sh mainstay/mainstay:previous
-echo "$commit" >commit
+if docker image inspect "$image" >/dev/null 2>&1; then
+  say "image $image: up to date"
+else
+  step "package the previous version" package
+  step "build its image" bash operator/images/build.sh "$image"
+fi
+echo "${commit:0:8}" >commit

@@ -21,6 +21,7 @@ public final class BackupGuide {
   /** What a person types when the script asks for the cluster's name. */
   private static final String ANSWER = "exec <<<lab\n";
 
+  private static final String CHART = "helm/mainstay";
   private static final Duration LIMIT = Duration.ofMinutes(8);
 
   private final Mainstay mainstay;
@@ -35,25 +36,30 @@ public final class BackupGuide {
 
   /** Turns backups on, and waits until every node has the script. */
   public void turnOn() {
-    var _ = guide.run(guide.block("Turn backups on"), withChart());
+    turnOn(Checkout.root().resolve(CHART));
+  }
+
+  /** The same with the chart in another folder. */
+  public void turnOn(Path chart) {
+    var _ = guide.run(guide.block("Turn backups on"), withChart(chart));
     awaitIdle();
   }
 
   /** Names the store, waits for the first copy there, and returns the private key. */
   public String addStore(Store store) {
-    LabNode node = withChart();
+    LabNode node = withChart(Checkout.root().resolve(CHART));
     store.installAge(node);
     var _ = guide.run(store.variables() + guide.block("Name the store"), node);
     awaitIdle();
     return guide.run("cat key.txt", node) + "\n";
   }
 
-  private LabNode withChart() {
+  private LabNode withChart(Path folder) {
     LabNode node = cluster.liveControlPlaneNode();
     Map<String, String> chart = new HashMap<>();
-    try (Stream<Path> files = Files.walk(Checkout.root().resolve("helm/mainstay"))) {
+    try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        chart.put("/" + Checkout.root().relativize(file), Files.readString(file));
+        chart.put("/" + CHART + "/" + folder.relativize(file), Files.readString(file));
       }
     } catch (IOException e) {
       throw new LabException("cannot read the chart", e);
@@ -98,8 +104,14 @@ public final class BackupGuide {
 
   /** The three commands. They return when the API server of this node is ready. */
   public String restoreOn(LabNode node) {
+    return restoreOn(node, "");
+  }
+
+  /** The same with the backup of this name. Empty text means the newest one. */
+  public String restoreOn(LabNode node, String backup) {
     others(node).forEach(other -> guide.run(guide.block("On each other node"), other));
-    return guide.run(ANSWER + guide.block("On the node with the backup"), node);
+    String restore = guide.block("On the node with the backup").strip() + " " + backup;
+    return guide.run(ANSWER + restore, node);
   }
 
   /** Makes the other nodes voters again. */

@@ -39,7 +39,7 @@ class InstallationE2E {
     KubeadmCluster.remove(NAME);
   }
 
-  /** Neither Argo CD nor Flux runs here, so kubectl applies the same parts in the same order. */
+  /** Argo CD does not run here, so kubectl applies the same parts in the same order. */
   @Test
   @Order(1) // between the other tests it would cost a second start of the shared cluster
   void partsOfTheGitOpsFoldersInstallMainstay() throws IOException {

@@ -2,13 +2,15 @@ package dev.mainstay.e2e;
 
 import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.OldNft;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,10 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Upgrades and downgrades a cluster that began with the previous version. {@code
- * e2e/lab/previous.sh} makes the chart and the image of that version.
- */
+/** Upgrades and downgrades a cluster that began with the {@link PreviousVersion}. */
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -32,9 +31,9 @@ class OperatorUpgradeE2E {
       "{.items[*].spec.containers[0].env[?(@.name==\"MAINSTAY_LOG_LEVEL\")].value}";
 
   private static final String NAME = "upgrade";
-  private static final Path PREVIOUS =
-      Checkout.root().resolve("e2e/target/lab/previous/helm/mainstay");
-  private static final String PREVIOUS_IMAGE = "mainstay/mainstay:previous";
+  private static final String NAT = "dnat to :9440";
+  private static final String REWRITE = "tcp dport set 9440";
+  private static final int SEGMENTATION_FAULT = 139;
   private static final String FOREVER = "valid_lft forever";
 
   /** More than twice the lifetime of an address. */
@@ -42,14 +41,24 @@ class OperatorUpgradeE2E {
 
   private static KubeadmCluster cluster;
   private static Mainstay mainstay;
+  private static PreviousVersion previous;
+  private static ServiceSteps service;
+  private static Backup oldBackup;
 
   @BeforeAll
   static void startWithPreviousVersion() {
+    previous = PreviousVersion.read();
     SharedCluster.remove();
-    cluster = Mainstay.threeNodes(NAME).images(List.of(Mainstay.IMAGE, PREVIOUS_IMAGE)).start();
-    mainstay = installPrevious();
+    cluster = Mainstay.threeNodes(NAME).images(List.of(Mainstay.IMAGE, previous.image())).start();
+    mainstay = previous.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
+    if (!previous.isFirst()) {
+      service = new ServiceSteps(cluster);
+      service.startPods(cluster.node("cp-2"), cluster.node("cp-3"));
+      new BackupGuide(mainstay).turnOn(previous.chart());
+      oldBackup = RestoreSteps.takeBackupForLater(mainstay);
+    }
   }
 
   @AfterAll
@@ -57,33 +66,46 @@ class OperatorUpgradeE2E {
     KubeadmCluster.remove(NAME);
   }
 
-  private static Mainstay installPrevious() {
-    return Mainstay.installFrom(
-        PREVIOUS, cluster, "operator.image.tag=previous", "dataplane.image.tag=previous");
+  private static void upgrade(String... values) {
+    var _ = Mainstay.install(cluster, previous.values(values));
   }
 
   /** Runs first, because it needs nodes that have never seen this version. */
   @Test
   @Order(1)
-  void upgradeChangesTheRedirectWithoutFailedRequests() {
+  void upgradeReplacesTheTablesWithoutFailedRequests() {
     // Given
-    assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains("dnat to :9440"));
+    assertThat(rules()).allMatch(rules -> rules.contains(previous.isFirst() ? NAT : REWRITE));
+    if (previous.poolCrashesOldNft()) {
+      assertThat(OldNft.ruleset(service.awaitServed()).exitCode()).isEqualTo(SEGMENTATION_FAULT);
+    }
 
     // When
-    rollOut(Mainstay.IMAGE, () -> Mainstay.install(cluster));
+    rollOut(Mainstay.IMAGE, OperatorUpgradeE2E::upgrade);
 
     // Then
-    assertThat(rules())
-        .allSatisfy(
-            rules ->
-                assertThat(rules).contains("tcp dport set 9440").doesNotContain("dnat to :9440"));
+    assertThat(rules()).allSatisfy(r -> assertThat(r).contains(REWRITE).doesNotContain(NAT));
+    for (LabNode node : cluster.nodes()) {
+      assertThat(OldNft.ruleset(node).orThrow("Debian 12's nft on " + node.name()))
+          .contains("table ip mainstay_0 ");
+    }
   }
 
   @Test
   @Order(2)
-  void downgradeLeavesTheAddressWithoutLifetime() {
+  void upgradedPoolStillFiltersPorts() {
+    assumeFalse(previous.isFirst(), previous.commit() + " has no pools");
+    LabNode holder = service.awaitServed();
+    service.assertOnlyTheServiceAnswers(holder);
+    assertThat(OldNft.ruleset(holder).orThrow("Debian 12's nft"))
+        .contains("table ip mainstay_pool_");
+  }
+
+  @Test
+  @Order(3)
+  void downgradeLeavesALifetimeOnlyIfItIsRenewed() {
     // Given
-    var _ = Mainstay.install(cluster);
+    upgrade();
     awaitImage(Mainstay.IMAGE);
     var _ =
         Waiting.untilSeen(
@@ -94,35 +116,39 @@ class OperatorUpgradeE2E {
             lines -> lines.size() == 1 && !lines.getFirst().contains(FOREVER));
 
     // When
-    rollOut(PREVIOUS_IMAGE, OperatorUpgradeE2E::installPrevious);
+    rollOut(previous.image(), () -> previous.install(cluster));
 
     // Then
     for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {
-      assertThat(addresses()).singleElement().asString().contains(FOREVER);
+      assertThat(addresses())
+          .singleElement()
+          .matches(a -> a.contains(FOREVER) == previous.isFirst());
       Waiting.sleep(Duration.ofSeconds(1));
     }
-    // The previous agent keeps the newer rules, and renews its own entry in their set.
-    String entry = mainstay.virtualIp() + " . 6443 timeout";
+    // The first agent keeps the newer rules and renews its entry. Later entries do not expire.
+    String entry = mainstay.virtualIp() + " . 6443 " + (previous.isFirst() ? "timeout" : "}");
     assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
   }
 
   /** An upgrade may be needed just then. */
   @Test
-  @Order(3)
+  @Order(4)
   void operatorCanBeUpgradedWhileNodeIsDown() {
     // Given
-    var _ = Mainstay.install(cluster);
+    upgrade();
     LabNode dead = cluster.others(mainstay.holder()).getFirst();
     List<LabNode> alive = cluster.others(dead);
     cluster.faults().killNode(dead);
     awaitUnreachable(dead);
 
     // When, then: by default, only without waiting for the replica of the dead node
-    var _ = new Helm(cluster, Mainstay.NAMESPACE).upgrade(false, "operator.logLevel=DEBUG");
+    var _ =
+        new Helm(cluster, Mainstay.NAMESPACE)
+            .upgrade(false, previous.values("operator.logLevel=DEBUG"));
     alive.forEach(node -> awaitLogLevel(node, "DEBUG"));
 
     // When, then: Helm and kubectl can wait, because the dead node's taint is not tolerated
-    var _ = Mainstay.install(cluster, "operator.logLevel=WARN", "operator.tolerateAllTaints=false");
+    upgrade("operator.logLevel=WARN", "operator.tolerateAllTaints=false");
     assertThat(alive).allSatisfy(node -> assertThat(logLevel(node)).isEqualTo("WARN"));
 
     // When, then
@@ -130,8 +156,32 @@ class OperatorUpgradeE2E {
     awaitLogLevel(dead, "WARN");
   }
 
+  /** The backup has Mainstay's own objects too, so the previous version comes back with it. */
+  @Test
+  @Order(5)
+  void backupOfPreviousVersionIsRestored() {
+    // Given
+    assumeFalse(previous.isFirst(), previous.commit() + " has no backups");
+    awaitImage(Mainstay.IMAGE);
+    mainstay.awaitSettled(3, 1, LONG);
+
+    // When, then
+    RestoreSteps.assertOlderBackupIsRestored(mainstay, oldBackup);
+    awaitImage(previous.image());
+    var _ = service.awaitServed();
+    assertThat(addresses()).hasSize(1);
+  }
+
   /** Asserts that no request fails while all pods change to this image. */
   private static void rollOut(String image, Runnable install) {
+    if (previous.isFirst()) {
+      rollOutUnderApiLoad(image, install);
+    } else {
+      service.assertServedDuring(() -> rollOutUnderApiLoad(image, install));
+    }
+  }
+
+  private static void rollOutUnderApiLoad(String image, Runnable install) {
     try (Scene scene = Scene.underLoad(mainstay)) {
       install.run();
       awaitImage(image);
@@ -143,16 +193,15 @@ class OperatorUpgradeE2E {
   private static void awaitImage(String image) {
     var _ =
         Waiting.untilSeen(
-            "all pods of the endpoint run " + image,
+            "all pods of the endpoint and the pool run " + image,
             LONG.plus(LONG),
             Duration.ofSeconds(2),
-            () ->
-                Pods.all(
-                    cluster,
-                    "{.items[*].spec.containers[0].image}",
-                    "-l",
-                    "mainstay.dev/endpoint=main"),
+            () -> images("mainstay.dev/endpoint=main") + images("mainstay.dev/pool"),
             images -> images.replace(image, "").isBlank() && mainstay.rolledOut());
+  }
+
+  private static String images(String label) {
+    return Pods.all(cluster, "{.items[*].spec.containers[0].image}", "-l", label);
   }
 
   /** Mainstay's nftables rules on each node. */

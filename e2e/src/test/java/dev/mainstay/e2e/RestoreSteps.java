@@ -56,6 +56,35 @@ final class RestoreSteps {
     }
   }
 
+  /** Takes a backup between two changes, for {@link #assertOlderBackupIsRestored}. */
+  static Backup takeBackupForLater(Mainstay mainstay) {
+    mainstay.cluster().kubectl("create", "configmap", "before-backup").orThrow("create");
+    Backup backup = new BackupGuide(mainstay).takeNow();
+    mainstay.cluster().kubectl("create", "configmap", "after-backup").orThrow("create");
+    return backup;
+  }
+
+  static void assertOlderBackupIsRestored(Mainstay mainstay, Backup backup) {
+    // Given
+    var backups = new BackupGuide(mainstay);
+    LabNode node = mainstay.cluster().node(backup.node());
+    Backup newer = backups.takeNow();
+    assertThat(newer.revision()).isGreaterThan(backup.revision());
+    assertThat(backups.look(node)).contains(backup.name());
+    backups.destroyAllData();
+
+    // When
+    System.out.println(backups.restoreOn(node, backup.name()));
+
+    // Then
+    assertThat(awaitConfigMapsOnVirtualIp(mainstay, node))
+        .contains("configmap/before-backup")
+        .doesNotContain("after-backup");
+    backups.rejoin(node);
+    assertThat(backups.takeNow().revision()).isGreaterThan(newer.revision());
+    mainstay.awaitSettled(3, 1, LONG);
+  }
+
   private static void assertEveryNodeKnows(
       BackupGuide backups, KubeadmCluster cluster, Backup backup) {
     assertThat(backups.look(cluster.node(backup.node()))).contains(backup.name());

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.NeighbourWatch;
+import dev.mainstay.e2e.lab.OutageProbe;
+import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.services.Pools;
 import dev.mainstay.e2e.services.ServiceProbe;
@@ -19,6 +22,7 @@ final class ServiceSteps {
   private static final int SSH = 22;
   private static final int KUBELET = 10250;
   private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Duration CALM_LIMIT = Duration.ofSeconds(5);
 
   private final KubeadmCluster cluster;
   private final Pools pools;
@@ -53,6 +57,27 @@ final class ServiceSteps {
     pools.awaitReady(POOL, 3);
     assertThat(pools.awaitHolderWithBackup(POOL, address)).isEqualTo(node);
     assertThat(cluster.kernelHolders(address, cluster.nodes())).containsExactly(node.name());
+  }
+
+  /** Waits until the pool is ready and its holder answers, and returns that node. */
+  LabNode awaitServed() {
+    pools.awaitReady(POOL, 3);
+    LabNode holder = pools.awaitHolderWithBackup(POOL, address);
+    assertThat(client().awaitAnswer()).isEqualTo(holder.name());
+    assertThat(cluster.kernelHolders(address, cluster.nodes())).containsExactly(holder.name());
+    return holder;
+  }
+
+  /** Opens 50 connections per second. Only those that are open when the address moves may fail. */
+  void assertServedDuring(Runnable change) {
+    try (var neighbour = NeighbourWatch.start(address);
+        OutageProbe probe = client().outages().patient().calmLimit(CALM_LIMIT).start()) {
+      change.run();
+      var _ = awaitServed();
+      OutageReport seen = probe.stop();
+      System.out.println("Service " + WEB + ": " + seen.summary());
+      assertThat(seen.notInHandAt(neighbour.stop())).as(seen.summary()).isEmpty();
+    }
   }
 
   void assertMoved(LabNode dead, LabNode backup) {
