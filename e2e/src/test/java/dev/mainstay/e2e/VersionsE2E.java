@@ -1,6 +1,7 @@
 package dev.mainstay.e2e;
 
 import static dev.mainstay.e2e.SharedCluster.LONG;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.chart.ParentChart;
@@ -92,14 +93,15 @@ class VersionsE2E {
     var _ = Leases.awaitRenewal(cluster, cluster.node("worker-1"), Instant.now());
   }
 
+  /** After a power loss, the leader may use the API server of another node. */
   @Test
   void leaseRequestsHaveThePriorityOfLeaderElection() {
     var _ =
         Waiting.untilSeen(
-            "the leader's API server counts requests for Mainstay's FlowSchema",
+            "an API server counts requests for Mainstay's FlowSchema",
             Duration.ofMinutes(1),
             Duration.ofSeconds(2),
-            () -> flows(mainstay.replicas().leader()),
+            () -> cluster.controlPlaneNodes().stream().map(VersionsE2E::flows).collect(joining()),
             flows -> flows.matches("(?s).*\"mainstay-leases[^\n]*\"leader-election\"} [1-9].*"));
   }
 
