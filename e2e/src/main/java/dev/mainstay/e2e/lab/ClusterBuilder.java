@@ -23,6 +23,7 @@ public final class ClusterBuilder {
   private int apiPort = API_PORT;
   private int controlPlaneNodes = 3;
   private int workers;
+  private String nodeImage = LabDocker.NODE_IMAGE;
   private List<String> images = List.of();
   private Subnet wanted =
       Subnet.parse(System.getenv().getOrDefault("MAINSTAY_SUBNET", "172.30.0.0/24"));
@@ -68,6 +69,12 @@ public final class ClusterBuilder {
   /** Sets the images that are copied from the Docker engine to every node. */
   public ClusterBuilder images(List<String> names) {
     this.images = List.copyOf(names);
+    return this;
+  }
+
+  /** Sets another image for the nodes. It must be made from {@link Images#NODE}. */
+  public ClusterBuilder nodeImage(String image) {
+    this.nodeImage = image;
     return this;
   }
 
@@ -163,7 +170,8 @@ public final class ClusterBuilder {
       HostBridge.addIpv6(name, subnet);
     }
     var setup =
-        new NodeSetup(name, subnet, families, readyForIpv6 || families.has(Family.IPV6), apiPort);
+        new NodeSetup(
+            name, nodeImage, subnet, families, readyForIpv6 || families.has(Family.IPV6), apiPort);
     List<LabNode> nodes = Parallel.map(seeds(setup), seed -> setup.create(seed, keepRunning));
     setup.boot(nodes, nodes);
     LOG.info(

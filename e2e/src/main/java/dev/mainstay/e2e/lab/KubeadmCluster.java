@@ -53,7 +53,13 @@ public final class KubeadmCluster {
     }
     Families families = NodeContainers.families(name);
     var setup =
-        new NodeSetup(name, subnet, families, families.has(Family.IPV6), ClusterBuilder.API_PORT);
+        new NodeSetup(
+            name,
+            LabDocker.NODE_IMAGE,
+            subnet,
+            families,
+            families.has(Family.IPV6),
+            ClusterBuilder.API_PORT);
     return Optional.of(new KubeadmCluster(setup, true, nodes));
   }
 

@@ -101,10 +101,10 @@ final class NodeContainers {
    * @param ipv4 Docker gives every container an IPv4 address; a node with IPv6 only removes it
    */
   static LabNode create(
-      String cluster, LabNode seed, String ipv4, Families families, boolean kept) {
+      String cluster, String image, LabNode seed, String ipv4, Families families, boolean kept) {
     CreateContainerCmd command =
         LabDocker.client()
-            .createContainerCmd(LabDocker.NODE_IMAGE)
+            .createContainerCmd(image)
             .withName(networkName(cluster) + "-" + seed.name())
             .withHostName(seed.name())
             .withIpv4Address(ipv4)

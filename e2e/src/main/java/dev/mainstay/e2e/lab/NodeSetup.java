@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  *
  * @param ipv6 whether the nodes have IPv6 at least on their loopback interface
  */
-record NodeSetup(String cluster, Subnet subnet, Families families, boolean ipv6, int apiPort) {
+record NodeSetup(
+    String cluster, String image, Subnet subnet, Families families, boolean ipv6, int apiPort) {
   /** Index of the node worker-1. */
   static final int FIRST_WORKER = 31;
 
@@ -36,7 +37,7 @@ record NodeSetup(String cluster, Subnet subnet, Families families, boolean ipv6,
 
   LabNode create(LabNode seed, boolean kept) {
     String ipv4 = subnet.address(host(seed.index(), seed.controlPlane()));
-    return NodeContainers.create(cluster, seed, ipv4, families, kept);
+    return NodeContainers.create(cluster, image, seed, ipv4, families, kept);
   }
 
   /**

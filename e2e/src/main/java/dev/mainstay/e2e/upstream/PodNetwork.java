@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 
 /** What Kubernetes' tests expect of the pods' network, and the lab's other clusters do without. */
-final class PodNetwork {
-  static final String DNS_IMAGE = "mainstay/lab-coredns:dev";
+public final class PodNetwork {
+  public static final String DNS_IMAGE = "mainstay/lab-coredns:dev";
 
   private static final String DNS = "e2e/src/main/resources/upstream/dns.yaml";
 
@@ -31,7 +31,7 @@ final class PodNetwork {
   }
 
   /** Starts the cluster's DNS and waits until it is ready. The nodes need {@link #DNS_IMAGE}. */
-  static void startDns(KubeadmCluster cluster) throws IOException {
+  public static void startDns(KubeadmCluster cluster) throws IOException {
     cluster.apply(Files.readString(Checkout.root().resolve(DNS)));
     cluster
         .exec(
