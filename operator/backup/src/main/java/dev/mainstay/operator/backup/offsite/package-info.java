@@ -1,6 +1,6 @@
 /**
- * Off-site copies. {@link Sealer} encrypts them as root and never uses the network. {@link Sender}
- * talks to the store as another user and sees only encrypted files.
+ * Off-site copies. {@link ArchiveEncryptor} encrypts them as root and never uses the network.
+ * {@link Sender} talks to the store as another user and sees only encrypted files.
  */
 @NullMarked
 package dev.mainstay.operator.backup.offsite;

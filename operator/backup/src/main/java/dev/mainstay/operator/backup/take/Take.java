@@ -5,7 +5,7 @@ import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.FolderLock;
 import dev.mainstay.operator.backup.folder.RestoreKit;
 import dev.mainstay.operator.backup.folder.Retention;
-import dev.mainstay.operator.backup.offsite.Sealer;
+import dev.mainstay.operator.backup.offsite.ArchiveEncryptor;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
@@ -90,7 +90,7 @@ public final class Take {
     var folders = pod.folders();
     try {
       pod.log().accept("Encrypting " + name);
-      Sealer.seal(
+      ArchiveEncryptor.encrypt(
           order,
           name,
           folders.backups(),

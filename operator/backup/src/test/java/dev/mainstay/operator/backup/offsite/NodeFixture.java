@@ -87,7 +87,7 @@ final class NodeFixture {
     for (var file : files(outbox)) {
       Files.delete(outbox.resolve(file));
     }
-    Sealer.seal(order, name, backups, kubernetes, store, outbox, now);
+    ArchiveEncryptor.encrypt(order, name, backups, kubernetes, store, outbox, now);
   }
 
   String sealNewBackup(Instant time, int bytes) throws IOException, BackupException {

@@ -44,9 +44,9 @@ public final class Rollout {
                 s.holders().isEmpty()
                     ? moreRolled(s).filter(x -> !x.isPassive())
                     : Optional.empty(),
-            s -> Twins.next(s, Component.LB_A),
-            s -> Twins.next(s, Component.LB_B),
-            s -> Twins.next(s, Component.VIP),
+            s -> HaproxyRollout.next(s, Component.LB_A),
+            s -> HaproxyRollout.next(s, Component.LB_B),
+            s -> HaproxyRollout.next(s, Component.VIP),
             Rollout::moreRolled,
             s -> VrrpRollout.configured(s, node -> ProviderChange.mayNotEndKeepalived(s, node)),
             ProviderChange::predecessorEnded,
@@ -67,7 +67,8 @@ public final class Rollout {
         used
             ? List.of(s -> VrrpRollout.exists(s, Component.VIP))
             : List.of(
-                s -> VrrpRollout.exists(s, Component.VIP), s -> Twins.next(s, Component.VIP)));
+                s -> VrrpRollout.exists(s, Component.VIP),
+                s -> HaproxyRollout.next(s, Component.VIP)));
   }
 
   private static Step first(
@@ -116,7 +117,7 @@ public final class Rollout {
     List<Step> steps =
         s.more().stream()
             .filter(component -> s.templates().containsKey(component))
-            .flatMap(component -> Twins.next(s, component).stream())
+            .flatMap(component -> HaproxyRollout.next(s, component).stream())
             .toList();
     return steps.stream()
         .filter(step -> !(step instanceof HandOver))

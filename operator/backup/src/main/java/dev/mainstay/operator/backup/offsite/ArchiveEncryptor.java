@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Encrypts a backup, the restore tools and the cluster's keys into the outbox. */
-public final class Sealer {
+public final class ArchiveEncryptor {
   private static final String CLUSTER_INFO = "cluster.info";
 
   private final String node;
@@ -27,7 +27,7 @@ public final class Sealer {
   private final Path outbox;
   private final Instant now;
 
-  private Sealer(String node, Recipients recipients, Path outbox, Instant now) {
+  private ArchiveEncryptor(String node, Recipients recipients, Path outbox, Instant now) {
     this.node = node;
     this.recipients = recipients;
     this.outbox = outbox;
@@ -35,13 +35,13 @@ public final class Sealer {
   }
 
   /**
-   * Seals the backup, then the tools, then the keys. After a failure, the files that were sealed
-   * before it stay in the outbox and can be sent.
+   * Encrypts the backup, then the tools, then the keys. After a failure, the files that were
+   * encrypted before it stay in the outbox and can be sent.
    *
    * @param kubernetes the node's /etc/kubernetes; read only if the order asks for the keys
    * @param store the folder with the file recipients
    */
-  public static void seal(
+  public static void encrypt(
       BackupOrder order,
       String backupName,
       Path backups,
@@ -50,15 +50,15 @@ public final class Sealer {
       Path outbox,
       Instant now)
       throws BackupException {
-    var sealer = new Sealer(order.node(), Recipients.read(store), outbox, now);
-    sealer.sealBackup(backups, backupName);
-    sealer.sealTools(backups);
+    var encryptor = new ArchiveEncryptor(order.node(), Recipients.read(store), outbox, now);
+    encryptor.encryptBackup(backups, backupName);
+    encryptor.encryptTools(backups);
     if (order.keys() && order.stacked()) {
-      sealer.sealKeys(kubernetes);
+      encryptor.encryptKeys(kubernetes);
     }
   }
 
-  private void sealBackup(Path backups, String name) throws BackupException {
+  private void encryptBackup(Path backups, String name) throws BackupException {
     try {
       var object =
           ObjectName.parse(name + ObjectName.SUFFIX)
@@ -74,7 +74,7 @@ public final class Sealer {
     }
   }
 
-  private void sealTools(Path backups) throws BackupException {
+  private void encryptTools(Path backups) throws BackupException {
     try (var programs = Files.list(backups.resolve("bin"))) {
       var files = new ArrayList<>(List.of("restore"));
       programs
@@ -94,7 +94,7 @@ public final class Sealer {
     }
   }
 
-  private void sealKeys(Path kubernetes) throws BackupException {
+  private void encryptKeys(Path kubernetes) throws BackupException {
     try {
       var files = ClusterKeys.files(kubernetes);
       write(kubernetes, files, new ObjectName(Kind.KEYS, now, node, digest(kubernetes, files)));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SealerTest {
+class ArchiveEncryptorTest {
   private static final Instant NOW = Instant.parse("2026-12-27T09:15:00Z");
 
   private NodeFixture node;

@@ -9,8 +9,8 @@ import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Optional;
 
 /** Replaces the pods of an endpoint so that each node keeps a working load balancer. */
-final class Twins {
-  private Twins() {}
+final class HaproxyRollout {
+  private HaproxyRollout() {}
 
   /** As {@link PodReplacement#next}. */
   static Optional<Step> next(RolloutState s, Component component) {
