@@ -3,8 +3,8 @@ package dev.mainstay.operator.backup.runtime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mainstay.operator.backup.offsite.Sender;
+import dev.mainstay.operator.backup.take.BackupRun;
 import dev.mainstay.operator.backup.take.Pod;
-import dev.mainstay.operator.backup.take.Take;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
@@ -51,7 +51,7 @@ public final class BackupMain {
   private static TakeResult take(Map<String, String> environment) {
     try {
       var order = order(environment);
-      return new Take(pod(environment), order).run();
+      return new BackupRun(pod(environment), order).run();
     } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
       return new TakeResult(unexpected(Cause.SAVE_FAILED, e), null, 0, null, null, null);
     }

@@ -33,7 +33,7 @@ final class NewBackup {
       var source = pod.member(from.url());
       var status = source.status();
       requireCluster(from.url(), status.clusterId());
-      Room.require(pod, order.node(), status.databaseBytes());
+      DiskSpaceCheck.require(pod, order.node(), status.databaseBytes());
       var witness = pod.member(from.witnessUrl());
       var before = witness.count(0);
       requireCluster(from.witnessUrl(), before.clusterId());
@@ -78,7 +78,7 @@ final class NewBackup {
       folder.prune(slot.name(), order.keep());
       return proof;
     } catch (IOException e) {
-      throw Room.explain(
+      throw DiskSpaceCheck.explain(
           pod, Cause.SAVE_FAILED, "A snapshot of member " + member + " cannot be saved", e);
     }
   }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Everything that {@link Take} uses of its surroundings.
+ * Everything that {@link BackupRun} uses of its surroundings.
  *
  * @param tlsFlags of etcdctl for the live members
  * @param nanoTime measures durations, also while the clock jumps

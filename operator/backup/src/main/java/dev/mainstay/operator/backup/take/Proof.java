@@ -71,7 +71,7 @@ final class Proof {
           hash,
           agree);
     } catch (IOException e) {
-      throw Room.explain(pod, Cause.RESTORE_FAILED, "The snapshot cannot be restored", e);
+      throw DiskSpaceCheck.explain(pod, Cause.RESTORE_FAILED, "The snapshot cannot be restored", e);
     }
   }
 
@@ -134,7 +134,7 @@ final class Proof {
     try {
       return witness.read(keys, 0);
     } catch (IOException e) {
-      throw Room.explain(
+      throw DiskSpaceCheck.explain(
           pod, Cause.SAVE_FAILED, "The snapshot cannot be compared with the live cluster", e);
     }
   }

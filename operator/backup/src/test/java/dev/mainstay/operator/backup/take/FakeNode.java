@@ -71,7 +71,7 @@ final class FakeNode {
         new Pod.Limits(
             Duration.ofMillis(200), Duration.ofSeconds(20), saveLimit, Duration.ofMinutes(1));
     var result =
-        new Take(
+        new BackupRun(
                 new Pod(
                     folders,
                     List.of(),

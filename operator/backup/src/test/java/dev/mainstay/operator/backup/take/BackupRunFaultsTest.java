@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Each test begins with a proven backup, which must survive the fault. */
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
-class TakeFaultsTest {
+class BackupRunFaultsTest {
   @TempDir Path folder;
   private FakeNode node;
   private LiveEtcd etcd;

@@ -7,11 +7,11 @@ import java.nio.file.FileSystemException;
 import java.util.Locale;
 
 /** Keeps a backup from filling a disk, which etcd and the kubelet usually share. */
-final class Room {
+final class DiskSpaceCheck {
   private static final long MIB = 1 << 20;
   private static final long MIN_RESERVE = 2048 * MIB;
 
-  private Room() {}
+  private DiskSpaceCheck() {}
 
   /** The snapshot and its restored copy, a tenth for growth, and a reserve for others. */
   static long needed(long databaseBytes, long diskBytes) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
-class TakeTest {
+class BackupRunTest {
   private static final String FIRST = "etcd-20261227T091500Z-cp-1";
 
   @TempDir Path folder;

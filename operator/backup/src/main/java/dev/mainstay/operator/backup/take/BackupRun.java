@@ -20,12 +20,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The work of the container {@code take}. */
-public final class Take {
+public final class BackupRun {
   private final Pod pod;
   private final BackupOrder order;
   private final BackupFolder folder;
 
-  public Take(Pod pod, BackupOrder order) {
+  public BackupRun(Pod pod, BackupOrder order) {
     this.pod = pod;
     this.order = order;
     this.folder = new BackupFolder(pod.folders().backups());
@@ -118,7 +118,7 @@ public final class Take {
 
   private BackupFailure folderFailure(IOException error) {
     var step = "The folder " + pod.folders().hostPath() + " on " + order.node() + " cannot be used";
-    return Room.explain(pod, Cause.SAVE_FAILED, step, error).failure();
+    return DiskSpaceCheck.explain(pod, Cause.SAVE_FAILED, step, error).failure();
   }
 
   private BackupFailure unexpected(Cause cause, RuntimeException error) {
