@@ -100,7 +100,7 @@ backup:
   enabled: false
   # On every control-plane node, for root only. A disk other than etcd's is better.
   hostPath: /var/lib/mainstay/etcd
-  # An image of etcd, for an etcd that is no static pod. Otherwise the member's own image is used.
+  # An image of etcd, for an etcd that is no static pod, or whose own image cannot restore.
   image: ""
   # Secrets of the release's namespace that name an off-site store. What is not in this list cannot be
   # used, whoever writes the resource.

@@ -101,6 +101,11 @@ spec:
                     maximum: 100.0
                     minimum: 2.0
                     type: integer
+                  keepDays:
+                    description: "Days for which each node also keeps older backups, in growing steps, while its disk has room. Without it, only the newest backups stay."
+                    maximum: 31.0
+                    minimum: 1.0
+                    type: integer
                   offsite:
                     description: "An encrypted copy outside the cluster. Without it, there is none."
                     properties:
@@ -520,8 +525,20 @@ spec:
                           - sha256
                           - time
                           type: object
+                        oldestTime:
+                          description: When its oldest backup was taken.
+                          maxLength: 40
+                          type: string
                         problem:
                           description: Why the script restore may be missing there.
+                          maxLength: 1024
+                          type: string
+                        provenTools:
+                          description: Checksum of the tools that last restored a backup there.
+                          maxLength: 64
+                          type: string
+                        unusableImage:
+                          description: Image of its member that was found to lack the tools for a restore.
                           maxLength: 1024
                           type: string
                       required:
@@ -583,6 +600,10 @@ spec:
                     - reason
                     - time
                     type: object
+                  oldestTime:
+                    description: When the oldest backup on any node was taken.
+                    maxLength: 40
+                    type: string
                   request:
                     description: "The last value of the annotation mainstay.dev/backup whose backup has ended, well or not."
                     maxLength: 253
@@ -590,6 +611,10 @@ spec:
                   runningOn:
                     description: Node on which a backup is being taken.
                     maxLength: 253
+                    type: string
+                  uploadingSince:
+                    description: When the pod of a slow upload was created; absent if none runs.
+                    maxLength: 40
                     type: string
                 required:
                 - folder

@@ -22,11 +22,22 @@ public record BackupSpec(
         @JsonPropertyDescription("Backups that stay on each control-plane node.")
         int keep,
     @JsonPropertyDescription("An encrypted copy outside the cluster. Without it, there is none.")
-        @Nullable Offsite offsite) {
+        @Nullable Offsite offsite,
+    @Min(1)
+        @Max(31)
+        @JsonPropertyDescription(
+            "Days for which each node also keeps older backups, in growing steps, while its disk has"
+                + " room. Without it, only the newest backups stay.")
+        @Nullable Integer keepDays) {
 
   public BackupSpec {
     intervalMinutes = intervalMinutes <= 0 ? 15 : intervalMinutes;
     keep = keep <= 0 ? 8 : keep;
+  }
+
+  /** Without older backups. */
+  public BackupSpec(int intervalMinutes, int keep, @Nullable Offsite offsite) {
+    this(intervalMinutes, keep, offsite, null);
   }
 
   /** One of the stores that the chart names. */

@@ -35,10 +35,42 @@ public record BackupStatus(
         @JsonPropertyDescription(
             "The last value of the annotation mainstay.dev/backup whose"
                 + " backup has ended, well or not.")
-        @Nullable String request) {
+        @Nullable String request,
+    @Size(max = 40) @JsonPropertyDescription("When the oldest backup on any node was taken.")
+        @Nullable String oldestTime,
+    @Size(max = 40)
+        @JsonPropertyDescription("When the pod of a slow upload was created; absent if none runs.")
+        @Nullable String uploadingSince) {
 
   public BackupStatus {
     nodes = nodes == null ? List.of() : List.copyOf(nodes);
+  }
+
+  /** Without the oldest backup and a slow upload. */
+  public BackupStatus(
+      String folder,
+      int intervalMinutes,
+      @Nullable Backup last,
+      @Nullable Upload offsite,
+      List<NodeBackups> nodes,
+      @Nullable String runningOn,
+      @Nullable Failure failure,
+      @Nullable Failure offsiteFailure,
+      @Nullable Comparison comparison,
+      @Nullable String request) {
+    this(
+        folder,
+        intervalMinutes,
+        last,
+        offsite,
+        nodes,
+        runningOn,
+        failure,
+        offsiteFailure,
+        comparison,
+        request,
+        null,
+        null);
   }
 
   /** A backup that was restored and compared with the live cluster. */
@@ -98,7 +130,28 @@ public record BackupStatus(
       @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Proven backups on it.") int count,
       @JsonPropertyDescription("The newest of them.") @Nullable Backup newest,
       @Size(max = 1024) @JsonPropertyDescription("Why the script restore may be missing there.")
-          @Nullable String problem) {}
+          @Nullable String problem,
+      @Size(max = 40) @JsonPropertyDescription("When its oldest backup was taken.")
+          @Nullable String oldestTime,
+      @Size(max = 64)
+          @JsonPropertyDescription("Checksum of the tools that last restored a backup there.")
+          @Nullable String provenTools,
+      @Size(max = 1024)
+          @JsonPropertyDescription(
+              "Image of its member that was found to lack the tools for a restore.")
+          @Nullable String unusableImage) {
+
+    /** Without the oldest backup and the tools. */
+    public NodeBackups(
+        String name,
+        String checkedTime,
+        @Nullable String attemptTime,
+        int count,
+        @Nullable Backup newest,
+        @Nullable String problem) {
+      this(name, checkedTime, attemptTime, count, newest, problem, null, null, null);
+    }
+  }
 
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -13,22 +13,13 @@ import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.backup.ClusterState;
-import dev.mainstay.operator.etcd.backup.Outcome;
-import dev.mainstay.operator.etcd.backup.PodReader;
-import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.kube.EventRecorder;
-import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
-import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,8 +59,7 @@ public record Backups(
   Step step(EtcdTopology topology, EtcdTopologyStatus status, Optional<EtcdObservation> seen) {
     BackupSpec spec = topology.getSpec().backup();
     BackupStatus before = topology.getStatus() == null ? null : topology.getStatus().backup();
-    Runnable stop =
-        () -> Optional.ofNullable(before).flatMap(_ -> pod(topology)).ifPresent(pods::delete);
+    Runnable stop = () -> Optional.ofNullable(before).ifPresent(_ -> deletePods(topology));
     if (spec == null) {
       return new Step(with(topology, status, null, null), false, stop);
     }
@@ -79,21 +69,22 @@ public record Backups(
       return new Step(with(topology, status, null, refusal.orElseThrow()), false, stop);
     }
     String folder = settings.folder(topology.getMetadata().getName(), topology.getSpec());
-    var run =
-        new Run(
+    var round =
+        new BackupRound(
+            this,
             topology,
             spec,
             settings,
             seen.map(s -> ClusterState.of(topology.getSpec(), s, nodes))
                 .orElse(ClusterState.UNKNOWN),
             before != null && folder.equals(before.folder()) ? before : BackupLedger.empty(folder));
-    pod(topology).ifPresentOrElse(run::follow, run::start);
-    BackupPlanner plan = run.planner();
+    round.run();
+    BackupPlanner plan = round.planner();
     return new Step(
         with(topology, status, plan.status(), BackupConditions.of(plan)),
-        run.busy || (plan.requested() && plan.obstacle().isEmpty()),
+        round.busy() || (plan.requested() && plan.obstacle().isEmpty()),
         () -> {
-          Optional.ofNullable(run.ended).ifPresent(pods::delete);
+          round.ended().forEach(pods::delete);
           warn(topology, before == null ? null : before.failure(), plan.status().failure());
           warn(
               topology,
@@ -102,8 +93,9 @@ public record Backups(
         });
   }
 
-  private Optional<Pod> pod(EtcdTopology topology) {
-    return pods.get(BackupPod.name(topology.getMetadata()));
+  private void deletePods(EtcdTopology topology) {
+    pods.get(BackupPod.name(topology.getMetadata())).ifPresent(pods::delete);
+    pods.get(BackupPod.localName(topology.getMetadata())).ifPresent(pods::delete);
   }
 
   private void warn(EtcdTopology topology, @Nullable Failure before, @Nullable Failure now) {
@@ -126,104 +118,5 @@ public record Backups(
                 .put(ConditionType.BACKUP_CURRENT, lines.current())
                 .put(ConditionType.BACKUP_RESTORABLE, lines.restorable())
                 .toList());
-  }
-
-  /** One reconcile of a resource whose backups are allowed. */
-  private final class Run {
-    private final EtcdTopology topology;
-    private final BackupSpec spec;
-    private final BackupSettings allowed;
-    private final ClusterState cluster;
-    private final Instant now = clock.instant();
-    private BackupStatus status;
-    private @Nullable Task running;
-    private @Nullable Pod ended;
-    private boolean busy;
-
-    Run(
-        EtcdTopology topology,
-        BackupSpec spec,
-        BackupSettings allowed,
-        ClusterState cluster,
-        BackupStatus status) {
-      this.topology = topology;
-      this.spec = spec;
-      this.allowed = allowed;
-      this.cluster = cluster;
-      this.status = status;
-    }
-
-    BackupPlanner planner() {
-      String request = Labels.annotation(topology, Labels.BACKUP);
-      String runningOn = running != null && running.takesBackup() ? running.node() : null;
-      return new BackupPlanner(
-          topology.getMetadata().getName(),
-          topology.getSpec().external() == null,
-          spec,
-          allowed,
-          BackupLedger.current(
-              status, spec, cluster.nodes(), allowed.store(spec).orElse(null), runningOn, now),
-          request == null ? null : Excerpt.cut(request, 253),
-          cluster,
-          now);
-    }
-
-    void follow(Pod pod) {
-      var reader = new PodReader(json);
-      Task task = reader.task(pod).orElse(null);
-      busy = true;
-      boolean known = !cluster.clusterId().isEmpty();
-      // Each backup contains the pod that took it, so a restored cluster has that pod again.
-      if (task == null || (known && !cluster.clusterId().equals(task.order().clusterId()))) {
-        ended = pod;
-        return;
-      }
-      Optional<Outcome> outcome =
-          known
-              ? reader.outcome(pod, task, !cluster.ready().contains(task.node()), now)
-              : Optional.empty();
-      if (outcome.isPresent()) {
-        status = BackupLedger.after(status, outcome.get(), now);
-        ended = pod;
-      } else {
-        running = task;
-      }
-    }
-
-    void start() {
-      Task task = planner().next().orElse(null);
-      if (task == null) {
-        return;
-      }
-      busy = true;
-      Optional<String> refusal = create(task);
-      if (refusal.isEmpty()) {
-        running = task;
-      } else {
-        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-        status = BackupLedger.after(status, Outcome.notStarted(task, time, refusal.get()), now);
-      }
-    }
-
-    private Optional<String> create(Task task) {
-      String image =
-          (task.order().stacked() ? pods.etcdImage(task.node()) : Optional.<String>empty())
-              .orElse(allowed.etcdImage());
-      if (image.isEmpty()) {
-        return Optional.of(
-            ("there is no static pod etcd-%s in kube-system, so etcd's image is not known. If etcd"
-                    + " runs in another way, name an image of it in the chart's value backup.image.")
-                .formatted(task.node()));
-      }
-      boolean ipv6Only =
-          nodes.get().stream()
-              .filter(node -> node.name().equals(task.node()))
-              .flatMap(node -> node.internalIp().stream())
-              .anyMatch(address -> address.family() == Family.IPV6);
-      Pod pod =
-          new BackupPod(allowed, pullSecrets, json, ipv6Only)
-              .of(topology.getMetadata(), topology.getSpec(), task, image);
-      return pods.create(pod).map(why -> "the API server has refused the pod: " + why);
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
@@ -9,6 +10,7 @@ import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +149,79 @@ class BackupFaultsTest {
     // Then
     assertThat(cluster.condition("BackupCurrent")).startsWith("False SaveFailed").contains(told);
     assertThat(cluster.pods.pod).isNull();
+  }
+
+  @Test
+  void leaderIsTriedWhenBothFollowersFail() {
+    // Given
+    cluster.pods.fullNodes = List.of("cp-2", "cp-3");
+
+    // When, Then: the second round begins with the comparison of the day
+    assertThat(cluster.minutes(14).condition("BackupCurrent")).startsWith("True");
+    assertThat(cluster.pods.backups())
+        .extracting(Task::node)
+        .containsExactly("cp-2", "cp-3", "cp-1", "cp-2", "cp-3", "cp-1");
+  }
+
+  @Test
+  void podIsAdmittedUnderDiskPressure() {
+    // When
+    cluster.step();
+
+    // Then
+    assertThat(cluster.pods.pod.getSpec().getPriorityClassName())
+        .isEqualTo("system-cluster-critical");
+  }
+
+  @Test
+  void chartsImageIsUsedOnlyWhereTheMembersCannotRestore() {
+    // Given
+    cluster.settings = BackupSamples.settings("etcd:chart");
+    cluster.pods.imagesWithoutEtcdutl = List.of("etcd:cp-2");
+
+    // When
+    cluster.minutes(20);
+
+    // Then
+    assertThat(cluster.pods.created)
+        .filteredOn(pod -> FakeBackupPods.task(pod).takesBackup())
+        .extracting(FakeBackupPods::image)
+        .containsExactly("etcd:cp-2", "etcd:chart", "etcd:cp-3", "etcd:chart");
+    assertThat(cluster.warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "etcd:bad"})
+  void settingTheChartsImageEndsTheFailure(String before) {
+    // Given
+    cluster.settings = BackupSamples.settings(before);
+    cluster.pods.imagesWithoutEtcdutl = List.of("etcd:cp-1", "etcd:cp-2", "etcd:cp-3", "etcd:bad");
+    assertThat(cluster.minutes(2).condition("BackupCurrent")).startsWith("False RestoreFailed");
+
+    // When
+    cluster.settings = BackupSamples.settings("etcd:chart");
+
+    // Then
+    assertThat(cluster.minutes(5).condition("BackupCurrent")).startsWith("True");
+  }
+
+  @Test
+  void chartsImageIsUsedWhereTheMembersLacksEtcdctl() {
+    // Given
+    cluster.settings = BackupSamples.settings("etcd:chart");
+    cluster.step();
+    cluster.pods.pod.setStatus(
+        new PodStatusBuilder()
+            .withPhase("Failed")
+            .withInitContainerStatuses(
+                FakeBackupPods.ended("programs", 1, "The image has no program etcdctl."))
+            .build());
+
+    // When
+    cluster.minutes(1);
+
+    // Then
+    assertThat(FakeBackupPods.image(cluster.pods.created.get(1))).isEqualTo("etcd:chart");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.operator.etcd.backup.Task;
@@ -95,6 +96,27 @@ class BackupScheduleTest {
     // Then
     assertThat(cluster.pods.backups()).hasSize(before + 1);
     assertThat(cluster.status().request()).isEqualTo("before the upgrade");
+  }
+
+  @Test
+  void podsLearnWhatToKeepAndWhichToolsAreProven() {
+    // Given
+    cluster.spec = new BackupSpec(15, 8, null, 7);
+    cluster.step();
+    cluster.step();
+    String first = cluster.status().last().time();
+    cluster.minutes(3).request = "before the upgrade";
+
+    // When
+    var orders = cluster.minutes(20).pods.backups().stream().map(Task::order).toList();
+
+    // Then
+    assertThat(orders)
+        .allMatch(order -> order.keepDays() == 7)
+        .extracting(order -> order.requested())
+        .containsExactly(false, false, true, false);
+    assertThat(orders.get(1).provenTools()).containsExactly("tools of etcd:cp-2");
+    assertThat(cluster.status().oldestTime()).isEqualTo(first);
   }
 
   @Test

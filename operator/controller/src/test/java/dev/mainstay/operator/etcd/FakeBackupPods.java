@@ -21,21 +21,29 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The one backup pod, with a kubelet that ends it when a test says so. */
+/** The backup pods, with a kubelet that ends them when a test says so. */
 final class FakeBackupPods implements BackupPods {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   final List<Pod> created = new ArrayList<>();
   @Nullable Pod pod;
+  @Nullable Pod second;
+  boolean slowUpload;
+  List<String> fullNodes = List.of();
+  List<String> imagesWithoutEtcdutl = List.of();
   @Nullable String refusal;
   @Nullable BackupFailure takeFailure;
   @Nullable BackupFailure sendFailure;
   boolean membersAgree = true;
   boolean staticPods = true;
   private final Map<String, ProvenBackup> disks = new HashMap<>();
+  private final Map<String, String> oldest = new HashMap<>();
+  private final Map<String, ProvenBackup> outboxes = new HashMap<>();
   private final Clock clock;
 
   FakeBackupPods(Clock clock) {
@@ -50,34 +58,65 @@ final class FakeBackupPods implements BackupPods {
     return created.stream().map(FakeBackupPods::task).filter(Task::takesBackup).toList();
   }
 
-  /** Ends the pod as its programs would. */
+  static String image(Pod pod) {
+    return pod.getSpec().getInitContainers().get(1).getImage();
+  }
+
+  /** Ends the pods as their programs would. */
   void finish() {
-    if (pod == null || pod.getStatus() != null) {
-      return;
+    for (Pod each : Stream.of(pod, second).filter(Objects::nonNull).toList()) {
+      if (each.getStatus() == null) {
+        take(each);
+      }
+      if (each.getStatus().getPhase().equals("Running") && !slowUpload) {
+        send(each);
+      }
     }
-    Task task = task(pod);
-    boolean takes = task.takesBackup() && takeFailure == null;
+  }
+
+  private void take(Pod running) {
+    Task task = task(running);
+    boolean cannotRestore = task.takesBackup() && imagesWithoutEtcdutl.contains(image(running));
+    BackupFailure failure = takeFailure;
+    if (cannotRestore) {
+      failure = new BackupFailure(BackupFailure.Cause.RESTORE_FAILED, "no etcdutl.");
+    } else if (fullNodes.contains(task.node())) {
+      failure = new BackupFailure(BackupFailure.Cause.DISK_FULL, "full.");
+    }
+    boolean takes = task.takesBackup() && failure == null;
     if (takes) {
       disks.put(task.node(), BackupSamples.proven(task.node(), clock.instant()));
+      oldest.putIfAbsent(task.node(), disks.get(task.node()).time());
     }
     ProvenBackup newest = disks.get(task.node());
     var taken =
         new TakeResult(
-            task.takesBackup() ? takeFailure : null,
+            task.takesBackup() ? failure : null,
             newest,
             newest == null ? 0 : 1,
             takes ? new KeyHash("3.6.0", created.size(), 0, 1) : null,
             (takes && task.order().snapshot().compareWith() != null) ? membersAgree : null,
-            null);
+            null,
+            oldest.get(task.node()),
+            takes ? "tools of " + image(running) : null,
+            cannotRestore);
+    outboxes.put(running.getMetadata().getName(), newest);
+    running.setStatus(
+        new PodStatusBuilder()
+            .withPhase("Running")
+            .withContainerStatuses(ended("take", 0, JSON.valueToTree(taken).toString()))
+            .build());
+  }
+
+  private void send(Pod running) {
+    ProvenBackup newest = outboxes.get(running.getMetadata().getName());
     var sent =
         new SendResult(
             newest == null || sendFailure != null ? null : newest.name(), 5, sendFailure);
-    pod.setStatus(
-        new PodStatusBuilder()
+    running.setStatus(
+        new PodStatusBuilder(running.getStatus())
             .withPhase("Succeeded")
-            .withContainerStatuses(
-                ended("take", 0, JSON.valueToTree(taken).toString()),
-                ended("send", 0, JSON.valueToTree(sent).toString()))
+            .addToContainerStatuses(ended("send", 0, JSON.valueToTree(sent).toString()))
             .build());
   }
 
@@ -96,17 +135,19 @@ final class FakeBackupPods implements BackupPods {
 
   @Override
   public Optional<Pod> get(String name) {
-    return Optional.ofNullable(pod);
+    return Optional.ofNullable(isSecond(name) ? second : pod);
   }
 
   @Override
   public Optional<String> create(Pod wanted) {
-    assertThat(pod).as("the pod before").isNull();
+    String name = wanted.getMetadata().getName();
+    assertThat(get(name)).as("the pod before").isEmpty();
+    assertThat(second).as("the second pod").isNull();
     if (refusal == null) {
       wanted
           .getMetadata()
           .setCreationTimestamp(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-      pod = wanted;
+      put(name, wanted);
       created.add(wanted);
     }
     return Optional.ofNullable(refusal);
@@ -114,11 +155,23 @@ final class FakeBackupPods implements BackupPods {
 
   @Override
   public void delete(Pod old) {
-    pod = null;
+    put(old.getMetadata().getName(), null);
   }
 
   @Override
   public Optional<String> etcdImage(String node) {
     return staticPods ? Optional.of("etcd:" + node) : Optional.empty();
+  }
+
+  private void put(String name, @Nullable Pod value) {
+    if (isSecond(name)) {
+      second = value;
+    } else {
+      pod = value;
+    }
+  }
+
+  private static boolean isSecond(String name) {
+    return name.endsWith("-local");
   }
 }

@@ -1,11 +1,16 @@
 package dev.mainstay.operator.backup.etcd;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * etcd's programs.
@@ -17,6 +22,31 @@ public record Programs(Path folder, Path scratch) {
   /** Older images of etcd 3.5 have no etcdutl, and their etcdctl can still restore. */
   public String restorer() {
     return Files.exists(folder.resolve("etcdutl")) ? "etcdutl" : "etcdctl";
+  }
+
+  /** False for etcd 3.6 without etcdutl: its etcdctl prints the help of "snapshot" instead. */
+  public boolean canRestore(Duration limit) throws IOException {
+    if (restorer().equals("etcdutl")) {
+      return true;
+    }
+    try (var child =
+        start("etcdctl", "etcdctl's help", List.of("snapshot", "restore", "--help"), "", limit)) {
+      return child.result(
+          output -> new String(output.readAllBytes(), UTF_8).contains("--data-dir"));
+    }
+  }
+
+  /** Tells the tools of two images apart. Every pod reads them, and SHA-256 takes much longer. */
+  public String toolsChecksum() throws IOException {
+    var checksum = new CRC32C();
+    long bytes = 0;
+    for (var tool : List.of(folder.resolve("etcdctl"), folder.resolve("etcdutl"))) {
+      if (Files.exists(tool)) {
+        bytes +=
+            Files.copy(tool, new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+      }
+    }
+    return bytes + "-" + Long.toHexString(checksum.getValue());
   }
 
   ChildProcess start(

@@ -10,6 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,6 +25,10 @@ import java.util.regex.Pattern;
 public final class BackupFolder {
   private static final String DB = ".db";
   private static final String INFO = ".info";
+
+  /** An empty file, which the restore script touches. */
+  private static final String RESTORED = ".restored";
+
   private static final long MAX_INFO_BYTES = 64 * 1024;
   private static final Pattern SNAPSHOT_DRAFT =
       Pattern.compile("(" + BackupName.PATTERN + ")\\.new");
@@ -57,6 +62,26 @@ public final class BackupFolder {
 
   /** The backups that count, oldest first. */
   public List<ProvenBackup> proven() throws IOException {
+    return infos().stream().map(BackupInfo::backup).toList();
+  }
+
+  /** The same backups, for {@link Retention}. */
+  public List<StoredBackup> stored() throws IOException {
+    var stored = new ArrayList<StoredBackup>();
+    for (var info : infos()) {
+      var backup = info.backup();
+      var time = Instant.parse(backup.time());
+      var mark = path.resolve(backup.name() + RESTORED);
+      var requested = info.requested() ? time : null;
+      var chosen = Files.exists(mark) ? Files.getLastModifiedTime(mark).toInstant() : requested;
+      stored.add(
+          new StoredBackup(
+              backup.name(), time, info.clusterId(), backup.revision(), backup.bytes(), chosen));
+    }
+    return stored;
+  }
+
+  private List<BackupInfo> infos() throws IOException {
     return fileNames().stream()
         .filter(file -> file.endsWith(INFO))
         .flatMap(file -> read(file.substring(0, file.length() - INFO.length())).stream())
@@ -73,14 +98,19 @@ public final class BackupFolder {
     DurableFiles.rename(draft(name), path.resolve(name + DB));
   }
 
-  /** Deletes the oldest backups beyond {@code keep}. */
-  public void prune(String justMade, int keep) throws IOException {
-    var names = proven().stream().map(ProvenBackup::name).toList();
+  /** Deletes the backups that a new one has made surplus. */
+  public void prune(String justMade, Retention retention) throws IOException {
+    var stored = stored();
     // A backup that does not count must not replace one that does.
-    if (!names.contains(justMade)) {
+    if (stored.stream().noneMatch(backup -> backup.name().equals(justMade))) {
       throw new IOException(justMade + " was written but cannot be read back");
     }
-    for (var name : Retention.surplus(names, justMade, keep)) {
+    delete(retention.surplus(stored, justMade));
+  }
+
+  public void delete(List<StoredBackup> backups) throws IOException {
+    for (var backup : backups) {
+      var name = backup.name();
       DurableFiles.rename(path.resolve(name + DB), draft(name));
       discard(name);
     }
@@ -107,11 +137,12 @@ public final class BackupFolder {
   private void discard(String name) throws IOException {
     if (!exists(name + DB)) {
       Files.deleteIfExists(path.resolve(name + INFO));
+      Files.deleteIfExists(path.resolve(name + RESTORED));
     }
     Files.delete(draft(name));
   }
 
-  private Optional<ProvenBackup> read(String name) {
+  private Optional<BackupInfo> read(String name) {
     var info = path.resolve(name + INFO);
     var db = path.resolve(name + DB);
     try {
@@ -122,8 +153,7 @@ public final class BackupFolder {
       }
       long bytes = Files.size(db);
       return BackupInfo.parse(Files.readString(info, ISO_8859_1))
-          .map(BackupInfo::backup)
-          .filter(backup -> backup.name().equals(name) && backup.bytes() == bytes);
+          .filter(found -> found.backup().name().equals(name) && found.backup().bytes() == bytes);
     } catch (IOException _) {
       // One unreadable backup must not hide the others.
       return Optional.empty();

@@ -15,6 +15,8 @@ import java.util.Optional;
  *
  * @param members see {@link SafeText#members}
  * @param fingerprints SHA-256 of the cluster's key files, by the keys in {@link #FINGERPRINTS}
+ * @param kubernetesVersion of the node's API server; empty if it is not known
+ * @param requested whether somebody has asked for the backup
  */
 public record BackupInfo(
     ProvenBackup backup,
@@ -22,7 +24,9 @@ public record BackupInfo(
     String clusterId,
     String etcdVersion,
     String members,
-    Map<String, String> fingerprints) {
+    Map<String, String> fingerprints,
+    String kubernetesVersion,
+    boolean requested) {
   public static final String CA = "ca-sha256";
   public static final String SERVICE_ACCOUNT = "sa-sha256";
   public static final String ENCRYPTION = "encryption-sha256";
@@ -54,6 +58,12 @@ public record BackupInfo(
     FINGERPRINTS.stream()
         .filter(fingerprints::containsKey)
         .forEach(key -> lines.add(key + "=" + fingerprints.get(key)));
+    if (!kubernetesVersion.isEmpty()) {
+      lines.add("kubernetes-version=" + SafeText.name(kubernetesVersion));
+    }
+    if (requested) {
+      lines.add("requested=true");
+    }
     return String.join("\n", lines) + "\n";
   }
 
@@ -91,7 +101,9 @@ public record BackupInfo(
               values.getOrDefault("cluster-id", ""),
               values.getOrDefault("etcd-version", ""),
               values.getOrDefault("members", ""),
-              Map.copyOf(fingerprints)));
+              Map.copyOf(fingerprints),
+              values.getOrDefault("kubernetes-version", ""),
+              "true".equals(values.get("requested"))));
     } catch (IllegalArgumentException | DateTimeParseException _) {
       return Optional.empty();
     }

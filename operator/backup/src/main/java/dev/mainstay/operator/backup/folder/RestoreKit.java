@@ -17,16 +17,28 @@ public final class RestoreKit {
 
   private RestoreKit() {}
 
-  public static void install(Path folder, Path programs, BackupOrder order) throws IOException {
+  /** Replaces the node's tools. The caller knows that these have restored a backup. */
+  public static void installTools(Path folder, Path programs) throws IOException {
     var bin = Files.createDirectories(folder.resolve("bin"));
     DurableFiles.chmod(bin, DurableFiles.EXECUTABLE);
-    DurableFiles.copy(programs.resolve("etcdctl"), bin.resolve("etcdctl"), DurableFiles.EXECUTABLE);
-    if (Files.exists(programs.resolve("etcdutl"))) {
+    // In this order, a pod that is killed in between leaves a program that restores.
+    boolean etcdutl = Files.exists(programs.resolve("etcdutl"));
+    if (etcdutl) {
       DurableFiles.copy(
           programs.resolve("etcdutl"), bin.resolve("etcdutl"), DurableFiles.EXECUTABLE);
-    } else {
+    }
+    DurableFiles.copy(programs.resolve("etcdctl"), bin.resolve("etcdctl"), DurableFiles.EXECUTABLE);
+    if (!etcdutl) {
       // The script would prefer it, although it belongs to another version of etcd.
       Files.deleteIfExists(bin.resolve("etcdutl"));
+    }
+  }
+
+  /** Writes the script and the members. A node without any tools also gets unproven ones. */
+  public static void install(Path folder, Path programs, BackupOrder order) throws IOException {
+    if (!Files.exists(folder.resolve("bin/etcdctl"))
+        && !Files.exists(folder.resolve("bin/etcdutl"))) {
+      installTools(folder, programs);
     }
     DurableFiles.write(
         folder.resolve("cluster.info"), clusterInfo(order).getBytes(UTF_8), DurableFiles.PRIVATE);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.backup.offsite.Sender;
 import dev.mainstay.operator.backup.take.BackupRun;
 import dev.mainstay.operator.backup.take.Pod;
@@ -100,7 +101,7 @@ public final class BackupMain {
         folders,
         tlsFlags,
         Pod.Limits.DEFAULT,
-        Pod.Space::of,
+        DiskSpace::of,
         Clock.systemUTC(),
         System::nanoTime,
         System.out::println);

@@ -34,7 +34,10 @@ final class Messages {
                 result.count(),
                 result.hash(),
                 result.membersAgree(),
-                cut(result.sealFailure(), length)));
+                cut(result.sealFailure(), length),
+                result.oldestTime(),
+                result.provenTools(),
+                result.cannotRestore()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

@@ -24,6 +24,9 @@ public final class BackupRun {
   private final Pod pod;
   private final BackupOrder order;
   private final BackupFolder folder;
+  private Proof.@Nullable Result proof;
+  private @Nullable String provenTools;
+  private boolean cannotRestore;
 
   public BackupRun(Pod pod, BackupOrder order) {
     this.pod = pod;
@@ -36,21 +39,28 @@ public final class BackupRun {
     try (var _ = FolderLock.acquire(pod.folders().backups(), pod.limits().lock())) {
       return runLocked();
     } catch (IOException e) {
-      return report(folderFailure(e), null);
+      return report(folderFailure(e));
     }
   }
 
   private TakeResult runLocked() {
     BackupFailure failure = null;
-    Proof.Result proof = null;
     try {
       cleanUp();
-      RestoreKit.install(pod.folders().backups(), pod.folders().programs(), order);
-      pod.log().accept("The restore script and its tools are in " + pod.folders().hostPath());
+      var tools = pod.programs().toolsChecksum();
+      boolean known = order.provenTools().contains(tools);
+      var problem = installKit(known);
       var snapshot = order.snapshot();
       if (snapshot != null) {
+        requireRestorer();
         proof = new NewBackup(pod, order, folder).make(snapshot);
+        provenTools = tools;
+        if (!known || problem != null) {
+          problem = installKit(true);
+        }
       }
+      new DiskSpaceCheck(pod, order, folder).trimHistory();
+      failure = problem;
     } catch (BackupException e) {
       failure = e.failure();
     } catch (IOException e) {
@@ -63,10 +73,41 @@ public final class BackupRun {
     } catch (IOException | UncheckedIOException e) {
       pod.log().accept("Temporary files stay until the next run: " + e);
     }
-    return report(failure, proof);
+    return report(failure);
   }
 
-  private TakeResult report(@Nullable BackupFailure earlier, Proof.@Nullable Result proof) {
+  /** Returns a failure instead of throwing it, because the backup may yet free a full disk. */
+  private @Nullable BackupFailure installKit(boolean toolsAreProven) {
+    var folders = pod.folders();
+    try {
+      RestoreKit.install(folders.backups(), folders.programs(), order);
+      if (toolsAreProven) {
+        RestoreKit.installTools(folders.backups(), folders.programs());
+      }
+      pod.log().accept("The restore script and its tools are in " + folders.hostPath());
+      return null;
+    } catch (IOException e) {
+      return folderFailure(e);
+    }
+  }
+
+  private void requireRestorer() throws BackupException {
+    try {
+      cannotRestore = !pod.programs().canRestore(pod.limits().request());
+    } catch (IOException e) {
+      throw DiskSpaceCheck.explain(
+          pod, Cause.SAVE_FAILED, "The tools of etcd's image do not run", e);
+    }
+    if (cannotRestore) {
+      throw new BackupException(
+          Cause.RESTORE_FAILED,
+          "The image of etcd has no etcdutl, and its etcdctl cannot restore a snapshot. Set the"
+              + " chart's value backup.image to an image of the same minor version that has etcdutl,"
+              + " such as registry.k8s.io/etcd:3.6.5-0.");
+    }
+  }
+
+  private TakeResult report(@Nullable BackupFailure earlier) {
     var failure = earlier;
     List<ProvenBackup> proven = List.of();
     try {
@@ -83,7 +124,10 @@ public final class BackupRun {
         proven.size(),
         proof == null ? null : proof.hash(),
         proof == null ? null : proof.membersAgree(),
-        sealFailure);
+        sealFailure,
+        newest == null ? null : proven.getFirst().time(),
+        provenTools,
+        cannotRestore);
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {

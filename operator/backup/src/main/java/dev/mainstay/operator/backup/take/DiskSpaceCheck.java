@@ -1,40 +1,71 @@
 package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.BackupException;
+import dev.mainstay.operator.backup.folder.BackupFolder;
+import dev.mainstay.operator.backup.folder.DiskSpace;
+import dev.mainstay.operator.backup.folder.Retention;
+import dev.mainstay.operator.backup.folder.StoredBackup;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
+import dev.mainstay.operator.protocol.backup.BackupOrder;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Locale;
 
 /** Keeps a backup from filling a disk, which etcd and the kubelet usually share. */
-final class DiskSpaceCheck {
+record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
   private static final long MIB = 1 << 20;
-  private static final long MIN_RESERVE = 2048 * MIB;
+  private static final String REMEDY =
+      "Deleting old backups does not make enough room. Free space there, or set the chart's value"
+          + " backup.hostPath to a folder on another disk.";
 
-  private DiskSpaceCheck() {}
-
-  /** The snapshot and its restored copy, a tenth for growth, and a reserve for others. */
-  static long needed(long databaseBytes, long diskBytes) {
-    return databaseBytes * 22 / 10 + Math.max(diskBytes / 10, MIN_RESERVE);
+  /** Deletes old backups if a new one needs their room, but none if it would still not fit. */
+  void makeRoom(long databaseBytes) throws BackupException, IOException {
+    var disk = disk();
+    var scratch = pod.disks().of(pod.folders().scratch());
+    if (!scratch.isSameDisk(disk)) {
+      require(
+          scratch,
+          scratch.neededForBackup(databaseBytes, List.of()),
+          databaseBytes,
+          "the pod's scratch folder",
+          "Free space on the kubelet's disk.");
+    }
+    var expendable = retention().expendable(folder.stored());
+    long needed = disk.neededForBackup(databaseBytes, expendable);
+    delete(disk.toReach(needed, expendable).orElse(List.of()));
+    require(disk(), needed, databaseBytes, pod.folders().hostPath(), REMEDY);
   }
 
-  static void require(Pod pod, String node, long databaseBytes) throws BackupException {
-    var folders = pod.folders();
-    require(
-        pod.disks().of(folders.backups()),
-        databaseBytes,
-        folders.hostPath() + " on " + node,
-        "Free space there, or lower spec.backup.keep.");
-    require(
-        pod.disks().of(folders.scratch()),
-        databaseBytes,
-        "the pod's scratch folder on " + node,
-        "Free space on the kubelet's disk.");
+  /** Thins the history on a filling disk. A pod without a new backup does so only if it helps. */
+  void trimHistory() throws IOException {
+    var stored = folder.stored();
+    if (order.keepDays() == 0 || stored.isEmpty()) {
+      return;
+    }
+    var disk = disk();
+    var additional = retention().additional(stored);
+    delete(
+        disk.toReach(disk.neededForHistory(stored.getLast().bytes()), additional)
+            .orElse(order.snapshot() == null ? List.of() : additional));
   }
 
-  private static void require(Pod.Space space, long databaseBytes, String place, String remedy)
+  Retention retention() {
+    return new Retention(order.keep(), order.keepDays(), pod.clock().instant());
+  }
+
+  private DiskSpace disk() {
+    return pod.disks().of(pod.folders().backups());
+  }
+
+  private void delete(List<StoredBackup> backups) throws IOException {
+    backups.forEach(b -> pod.log().accept("Deleting " + b.name() + ", because space is short"));
+    folder.delete(backups);
+  }
+
+  private void require(
+      DiskSpace space, long needed, long databaseBytes, String place, String remedy)
       throws BackupException {
-    long needed = needed(databaseBytes, space.total());
     if (space.free() < needed) {
       throw new BackupException(
           Cause.DISK_FULL,
@@ -42,7 +73,7 @@ final class DiskSpaceCheck {
               Locale.ROOT,
               "The disk of %s has %d MiB free. A backup of a database of %d MiB needs %d MiB,"
                   + " including a reserve for etcd and the kubelet. %s",
-              place,
+              place + " on " + order.node(),
               space.free() / MIB,
               Math.ceilDiv(databaseBytes, MIB),
               Math.ceilDiv(needed, MIB),
@@ -59,10 +90,7 @@ final class DiskSpaceCheck {
             : String.valueOf(error.getMessage());
     var lower = detail.toLowerCase(Locale.ROOT);
     if (lower.contains("no space left on device") || lower.contains("disk quota exceeded")) {
-      var remedy =
-          "Free space in "
-              + pod.folders().hostPath()
-              + " and on the kubelet's disk, or lower spec.backup.keep.";
+      var remedy = "Free space in " + pod.folders().hostPath() + " and on the kubelet's disk.";
       return new BackupException(
           Cause.DISK_FULL, step + ", because a disk is full. " + remedy + " " + detail, error);
     }

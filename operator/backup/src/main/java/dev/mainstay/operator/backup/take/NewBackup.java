@@ -14,9 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Saves one snapshot, has it proven, and keeps it. */
 final class NewBackup {
+  private static final Pattern IMAGE_TAG =
+      Pattern.compile("(?m)^[ -]*image: \\S*apiserver[^\\s:]*:(v\\d+\\.\\d+\\.\\d+)");
+
   private final Pod pod;
   private final BackupOrder order;
   private final BackupFolder folder;
@@ -33,12 +37,14 @@ final class NewBackup {
       var source = pod.member(from.url());
       var status = source.status();
       requireCluster(from.url(), status.clusterId());
-      DiskSpaceCheck.require(pod, order.node(), status.databaseBytes());
+
       var witness = pod.member(from.witnessUrl());
       var before = witness.count(0);
       requireCluster(from.witnessUrl(), before.clusterId());
       // After a linearizable read, the source has applied everything that the witness has counted.
       source.count(0);
+      var space = new DiskSpaceCheck(pod, order, folder);
+      space.makeRoom(status.databaseBytes());
 
       var slot = folder.freeSlot(pod.clock().instant(), order.node());
       var draft = folder.draft(slot.name());
@@ -72,10 +78,12 @@ final class NewBackup {
               status.clusterId(),
               status.version(),
               SafeText.members(order.members()),
-              fingerprints()));
+              fingerprints(),
+              kubernetesVersion(),
+              order.requested()));
       pod.log()
           .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
-      folder.prune(slot.name(), order.keep());
+      folder.prune(slot.name(), space.retention());
       return proof;
     } catch (IOException e) {
       throw DiskSpaceCheck.explain(
@@ -94,6 +102,20 @@ final class NewBackup {
               + " instead of "
               + order.clusterId()
               + ". Check the client URLs of the members.");
+    }
+  }
+
+  /** With this, the restore script notices a backup from before an upgrade. */
+  private String kubernetesVersion() {
+    try {
+      var tag =
+          IMAGE_TAG.matcher(
+              Files.readString(
+                  pod.folders().kubernetes().resolve("manifests/kube-apiserver.yaml")));
+      return tag.find() ? tag.group(1) : "";
+    } catch (IOException e) {
+      pod.log().accept("The backup has no kubernetes-version: " + e);
+      return "";
     }
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.etcd.Etcdctl;
 import dev.mainstay.operator.backup.etcd.Programs;
+import dev.mainstay.operator.backup.folder.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -65,18 +66,9 @@ public record Pod(
     }
   }
 
-  /** Bytes of a disk. */
-  public record Space(long free, long total) {
-    public static Space of(Path folder) {
-      // Unlike a FileStore, this does not need to find the folder in the table of mounts.
-      var file = folder.toFile();
-      return new Space(file.getUsableSpace(), file.getTotalSpace());
-    }
-  }
-
   /** Measures the disk that holds a folder. */
   public interface Disks {
-    Space of(Path folder);
+    DiskSpace of(Path folder);
   }
 
   Programs programs() {

@@ -95,7 +95,7 @@ class BackupFolderTest {
     // When
     var later = add(NOW.plusSeconds(60));
     folder.removeLeftovers();
-    folder.prune(later.name(), 1);
+    folder.prune(later.name(), new Retention(1, 0, NOW));
 
     // Then
     assertThat(folder.proven()).containsExactly(later);

@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ class RetentionTest {
       // Given
       var random = new Random(seed);
       var names = new TreeSet<String>();
+      var stored = new ArrayList<StoredBackup>();
       var now = Instant.parse("2026-12-27T09:15:00Z");
       for (int run = 0; run < 50; run++) {
         now =
@@ -26,16 +28,26 @@ class RetentionTest {
         var made = BackupName.of(now, "cp-1");
         names.add(made);
         int keep = random.nextInt(2, 6);
-        int before = names.size();
+        var limit = BackupName.of(now.plusSeconds(300), "cp-1");
+        var past = names.headSet(limit, true);
+        var future = names.tailSet(limit, false);
+        int pastBefore = past.size();
+        int futureBefore = future.size();
+        stored.add(new StoredBackup(made, now, "ab", run, 1, now));
 
         // When
-        var surplus = Retention.surplus(names, made, keep);
-        surplus.forEach(names::remove);
+        var surplus = new Retention(keep, 0, now).surplus(stored, made);
+        stored.removeAll(surplus);
+        surplus.forEach(deleted -> names.remove(deleted.name()));
 
         // Then
-        assertThat(names).as("seed %d", seed).contains(made).hasSize(Math.min(before, keep));
+        assertThat(past).as("seed %d", seed).contains(made).hasSize(Math.min(pastBefore, keep));
+        assertThat(future)
+            .as("seed %d", seed)
+            .hasSize(Math.min(futureBefore, Math.max(1, keep - pastBefore)));
         for (var deleted : surplus) {
-          assertThat(names.headSet(deleted)).as("seed %d", seed).isSubsetOf(made);
+          var group = deleted.name().compareTo(limit) > 0 ? future : past;
+          assertThat(group.headSet(deleted.name())).as("seed %d", seed).isSubsetOf(made);
         }
       }
     }

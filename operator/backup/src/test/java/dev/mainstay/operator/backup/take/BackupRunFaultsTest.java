@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.backup.Digests;
+import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.backup.folder.FolderLock;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
@@ -137,13 +138,13 @@ class BackupRunFaultsTest {
   @Test
   void refusesToFillADisk() throws Exception {
     // Given
-    node.disks = _ -> new Pod.Space(10L << 30, 100L << 30);
+    node.disks = _ -> new DiskSpace(10L << 30, 100L << 30);
     // When, Then
     assertThat(assertFails(Cause.DISK_FULL, "/var/lib/backups on cp-1 has 10240 MiB free"))
-        .contains("needs 10241 MiB", "lower spec.backup.keep");
+        .contains("needs 10241 MiB", "backup.hostPath");
 
     // Given
-    node.disks = path -> new Pod.Space(path.equals(node.scratch) ? 2L << 30 : 3L << 30, 4L << 30);
+    node.disks = path -> new DiskSpace(path.equals(node.scratch) ? 2L << 30 : 3L << 30, 4L << 30);
     // When, Then
     assertFails(Cause.DISK_FULL, "scratch folder on cp-1 has 2048 MiB free");
   }

@@ -211,16 +211,17 @@ class BackupRunTest {
 
   @Test
   void installsOnlyToolsThatDiffer() throws Exception {
-    // Given an earlier pod, and then an image without etcdutl
+    // Given an earlier pod, and then a proven image without etcdutl
     var order = new BackupOrder("main", "cp-1", false, "0", List.of(), 2, null, false, false);
     node.take(order);
     var restore = node.backups.resolve("restore");
     var inode = Files.getAttribute(restore, "unix:ino");
     Files.delete(node.programs.resolve("etcdutl"));
     node.script("etcdctl", "exit 1");
+    var tools = new Programs(node.programs, node.scratch).toolsChecksum();
 
     // When
-    var result = node.take(order);
+    var result = node.take(FakeNode.visit(List.of(tools)));
 
     // Then
     assertThat(result).isEqualTo(new TakeResult(null, null, 0, null, null, null));

@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.Scripts;
+import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import java.io.IOException;
@@ -21,7 +22,7 @@ final class FakeNode {
   private final Path root;
 
   Instant now = Instant.parse("2026-12-27T09:15:00Z");
-  Pod.Disks disks = _ -> new Pod.Space(50L << 30, 100L << 30);
+  Pod.Disks disks = _ -> new DiskSpace(50L << 30, 100L << 30);
   Duration saveLimit = Duration.ofMinutes(1);
 
   FakeNode(Path root) throws IOException {
@@ -112,5 +113,11 @@ final class FakeNode {
         snapshot,
         false,
         false);
+  }
+
+  /** The order of a pod that takes no backup. */
+  static BackupOrder visit(List<String> provenTools) {
+    return new BackupOrder(
+        "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, provenTools);
   }
 }

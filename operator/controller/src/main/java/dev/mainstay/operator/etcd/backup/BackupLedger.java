@@ -36,6 +36,7 @@ public final class BackupLedger {
    *
    * @param nodes empty if they are not known now
    * @param secret of the off-site store; null if there is none
+   * @param uploadingSince see {@link BackupStatus#uploadingSince}
    */
   public static BackupStatus current(
       BackupStatus status,
@@ -43,6 +44,7 @@ public final class BackupLedger {
       List<String> nodes,
       @Nullable String secret,
       @Nullable String runningOn,
+      @Nullable String uploadingSince,
       Instant now) {
     List<NodeBackups> kept =
         status.nodes().stream().filter(n -> nodes.isEmpty() || nodes.contains(n.name())).toList();
@@ -57,32 +59,96 @@ public final class BackupLedger {
         status.failure(),
         secret == null ? null : status.offsiteFailure(),
         status.comparison(),
-        status.request());
+        status.request(),
+        kept.stream()
+            .flatMap(n -> Stream.ofNullable(n.oldestTime()))
+            .min(Comparator.naturalOrder())
+            .orElse(null),
+        uploadingSince);
   }
 
-  public static BackupStatus after(BackupStatus status, Outcome outcome, Instant now) {
+  public static BackupStatus after(BackupStatus status, Outcome outcome) {
+    return afterSend(afterTake(status, outcome), outcome, outcome.task().request());
+  }
+
+  /** What the pod has done on its node. {@link #current} derives the newest and oldest backup. */
+  public static BackupStatus afterTake(BackupStatus status, Outcome outcome) {
+    return with(
+        status,
+        node(status, outcome),
+        outcome.task().takesBackup()
+            ? failure(status.failure(), outcome.local(), outcome)
+            : status.failure(),
+        comparison(status.comparison(), outcome));
+  }
+
+  /** The end of the pod. {@code answered}: the request that ends with it, if any. */
+  public static BackupStatus afterSend(
+      BackupStatus status, Outcome outcome, @Nullable String answered) {
     Task task = outcome.task();
-    List<NodeBackups> nodes =
-        Stream.concat(
-                status.nodes().stream().filter(n -> !n.name().equals(task.node())),
-                Stream.of(node(status, outcome)))
-            .sorted(Comparator.comparing(NodeBackups::name))
-            .toList();
     // After a failed backup, the pod sends an older one, or none. That says little about the store.
     boolean sends = task.secret() != null && (!task.takesBackup() || outcome.local() == null);
     return new BackupStatus(
         status.folder(),
         status.intervalMinutes(),
-        newest(nodes, now),
+        status.last(),
         sends ? upload(outcome).orElse(status.offsite()) : status.offsite(),
-        nodes,
+        status.nodes(),
         null,
-        task.takesBackup() ? failure(status.failure(), outcome.local(), outcome) : status.failure(),
+        status.failure(),
         sends
             ? failure(status.offsiteFailure(), outcome.offsite(), outcome)
             : status.offsiteFailure(),
-        comparison(status.comparison(), outcome),
-        task.request() == null ? status.request() : task.request());
+        status.comparison(),
+        answered == null ? status.request() : answered);
+  }
+
+  /** Notes that a member's image cannot restore. This alone counts as no attempt. */
+  public static BackupStatus withUnusableImage(
+      BackupStatus status, Task task, String time, String image) {
+    NodeBackups old = known(status, task, time);
+    var node =
+        new NodeBackups(
+            old.name(),
+            old.checkedTime(),
+            old.attemptTime(),
+            old.count(),
+            old.newest(),
+            old.problem(),
+            old.oldestTime(),
+            old.provenTools(),
+            image);
+    return with(status, node, status.failure(), status.comparison());
+  }
+
+  private static BackupStatus with(
+      BackupStatus status,
+      NodeBackups node,
+      @Nullable Failure failure,
+      @Nullable Comparison comparison) {
+    List<NodeBackups> nodes =
+        Stream.concat(
+                status.nodes().stream().filter(n -> !n.name().equals(node.name())), Stream.of(node))
+            .sorted(Comparator.comparing(NodeBackups::name))
+            .toList();
+    return new BackupStatus(
+        status.folder(),
+        status.intervalMinutes(),
+        status.last(),
+        status.offsite(),
+        nodes,
+        null,
+        failure,
+        status.offsiteFailure(),
+        comparison,
+        status.request());
+  }
+
+  private static NodeBackups known(BackupStatus status, Task task, String time) {
+    return status.nodes().stream()
+        .filter(n -> n.name().equals(task.node()))
+        .findFirst()
+        .orElse(new NodeBackups(task.node(), time, null, 0, null, null));
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {
@@ -94,11 +160,7 @@ public final class BackupLedger {
 
   private static NodeBackups node(BackupStatus status, Outcome outcome) {
     Task task = outcome.task();
-    NodeBackups before =
-        status.nodes().stream()
-            .filter(n -> n.name().equals(task.node()))
-            .findFirst()
-            .orElse(new NodeBackups(task.node(), outcome.time(), null, 0, null, null));
+    NodeBackups before = known(status, task, outcome.time());
     TakeResult taken = outcome.taken();
     Problem problem = outcome.local();
     // A pod that has failed may not have seen the folder.
@@ -109,7 +171,10 @@ public final class BackupLedger {
         task.takesBackup() ? outcome.time() : before.attemptTime(),
         taken != null && listed ? taken.count() : before.count(),
         listed ? proven(outcome).orElse(null) : before.newest(),
-        problem == null ? null : Excerpt.cut(problem.message(), 1024));
+        problem == null ? null : Excerpt.cut(problem.message(), 1024),
+        taken != null && listed ? taken.oldestTime() : before.oldestTime(),
+        Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
+        before.unusableImage());
   }
 
   private static Optional<Backup> proven(Outcome outcome) {
@@ -162,7 +227,10 @@ public final class BackupLedger {
     TakeResult taken = outcome.taken();
     KeyHash hash = taken == null ? null : taken.hash();
     if (snapshot == null || taken == null || hash == null) {
-      return before;
+      // A failed attempt counts too. Otherwise each backup that replaces it would cause another.
+      return before != null && outcome.task().comparing()
+          ? new Comparison(before.hash(), outcome.time(), before.differing(), before.agreedTime())
+          : before;
     }
     Comparison old = before == null ? new Comparison(null, null, null, null) : before;
     var own =

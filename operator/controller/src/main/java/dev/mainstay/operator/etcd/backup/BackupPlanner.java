@@ -12,13 +12,15 @@ import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next pod. One runs at a time: a backup that is due, else an upload that is missing,
- * else a look at a node whose script and tools were not checked within the interval.
+ * else a look at a node whose script and tools were not checked within the interval. Beside a slow
+ * upload, the pods send nothing.
  *
  * @param request value of the annotation that asks for a backup; null if there is none
  */
@@ -68,7 +70,8 @@ public record BackupPlanner(
     if (cluster.obstacle() != null || !(wanted || comparisonDue())) {
       return Optional.empty();
     }
-    return source().flatMap(source -> node(source).map(node -> backup(source, node, !wanted)));
+    return source()
+        .flatMap(source -> choice().node(source).map(node -> backup(source, node, !wanted)));
   }
 
   private Task backup(Source source, String node, boolean comparing) {
@@ -80,12 +83,13 @@ public record BackupPlanner(
             .map(h -> new KeyHash(h.etcdVersion(), h.revision(), h.compactRevision(), h.value()))
             .orElse(null);
     var snapshot = new BackupOrder.Snapshot(source.member(), source.url(), witness.url(), before);
-    String secret = settings.store(spec).orElse(null);
+    String secret = store().orElse(null);
     return new Task(
         order(node, snapshot, secret != null), secret, request, comparing, source.databaseBytes());
   }
 
-  private boolean due() {
+  /** Whether the schedule asks for a backup. */
+  public boolean due() {
     Backup last = status.last();
     Failure failure = status.failure();
     if (failure != null) {
@@ -121,28 +125,16 @@ public record BackupPlanner(
         && source().flatMap(s -> hash().filter(h -> !h.member().equals(s.member()))).isPresent();
   }
 
-  /** The leader only if no follower can. The others take turns, so that the copies spread. */
+  private SourceChoice choice() {
+    return new SourceChoice(stacked, status, cluster, now);
+  }
+
   private Optional<Source> source() {
-    String used = hash().map(Hash::member).orElse("");
-    return cluster.sources().stream()
-        .filter(source -> node(source).isPresent())
-        .min(
-            Comparator.comparing(Source::leader)
-                .thenComparing(Source::slow)
-                .thenComparing(source -> attempt(node(source).orElseThrow()))
-                // After a failure of an external member, the next try asks another one.
-                .thenComparing(source -> source.member().equals(used) != oddFailures()));
+    return choice().source();
   }
 
-  private boolean oddFailures() {
-    Failure failure = status.failure();
-    return failure != null && failure.count() % 2 == 1;
-  }
-
-  private Optional<String> node(Source source) {
-    return cluster.ready().stream()
-        .filter(node -> !stacked || node.equals(source.node()))
-        .min(Comparator.comparing(this::attempt));
+  private Optional<String> store() {
+    return settings.store(spec).filter(_ -> status.uploadingSince() == null);
   }
 
   private Optional<Task> upload() {
@@ -156,8 +148,7 @@ public record BackupPlanner(
         failure == null
             ? sent == null || !sent.name().equals(last.name())
             : Times.passed(failure.time(), retry(failure.count()), now);
-    return settings
-        .store(spec)
+    return store()
         .filter(_ -> due)
         .map(secret -> new Task(order(last.node(), null, true), secret, null, false, last.bytes()));
   }
@@ -187,7 +178,13 @@ public record BackupPlanner(
         spec.keep(),
         snapshot,
         offsite,
-        settings.keys());
+        settings.keys(),
+        Objects.requireNonNullElse(spec.keepDays(), 0),
+        snapshot != null && requested(),
+        status.nodes().stream()
+            .flatMap(n -> Stream.ofNullable(n.provenTools()))
+            .distinct()
+            .toList());
   }
 
   private Optional<Hash> hash() {
@@ -196,10 +193,6 @@ public record BackupPlanner(
 
   private Optional<NodeBackups> known(String node) {
     return status.nodes().stream().filter(n -> n.name().equals(node)).findFirst();
-  }
-
-  private Instant attempt(String node) {
-    return Times.past(known(node).map(NodeBackups::attemptTime).orElse(null), now);
   }
 
   private boolean sinceAttempt(Duration time) {

@@ -37,6 +37,7 @@ import java.util.Map;
 public record BackupPod(
     BackupSettings settings, List<String> pullSecrets, ObjectMapper json, boolean ipv6Only) {
   static final String TASK = "mainstay.dev/task";
+  static final String PROGRAMS = "programs";
   static final String TAKE = "take";
   static final String SEND = "send";
 
@@ -53,12 +54,19 @@ public record BackupPod(
     return "mainstay-backup-" + Excerpt.cut(String.valueOf(topology.getUid()), 8);
   }
 
+  /** Of the pod that runs beside a slow upload, and sends nothing. */
+  public static String localName(ObjectMeta topology) {
+    return name(topology) + "-local";
+  }
+
   /** {@code etcdImage}: the image whose programs take and restore the snapshot. */
   public Pod of(ObjectMeta topology, EtcdTopologySpec spec, Task task, String etcdImage) {
     var pod =
         new PodSpecBuilder()
             .withNodeName(task.node())
             .withRestartPolicy("Never")
+            // Under disk pressure the kubelet admits only critical pods, and this one frees space.
+            .withPriorityClassName("system-cluster-critical")
             .withActiveDeadlineSeconds(task.limit().toSeconds())
             .withTerminationGracePeriodSeconds(2L)
             .withHostNetwork(true)
@@ -78,7 +86,7 @@ public record BackupPod(
                     "/usr/local/bin/" + COPY,
                     PodLayout.PROGRAMS),
                 copier(
-                    "programs",
+                    PROGRAMS,
                     etcdImage,
                     PodLayout.PROGRAMS + "/" + COPY,
                     PodLayout.PROGRAMS,

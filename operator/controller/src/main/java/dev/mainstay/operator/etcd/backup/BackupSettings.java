@@ -9,7 +9,8 @@ import java.util.Optional;
  * What the chart allows. A resource can choose among its Secrets, but names no path and no image.
  *
  * @param image Mainstay's own
- * @param etcdImage for nodes without a static pod of etcd; empty if the chart names none
+ * @param etcdImage for nodes whose etcd is no static pod or cannot restore; empty if the chart
+ *     names none
  * @param secrets that name an off-site store
  * @param keys whether the cluster's keys go off-site too
  * @param etcdSecrets with credentials for an external etcd

@@ -32,6 +32,9 @@ public record PodReader(ObjectMapper json) {
 
   private static final String JVM_NOTE = "NOTE: Picked up";
 
+  /** From mainstay-copy-programs. */
+  private static final String NO_PROGRAM = "The image has no program";
+
   private static final Set<String> HOPELESS =
       Set.of(
           "ImagePullBackOff",
@@ -47,12 +50,8 @@ public record PodReader(ObjectMapper json) {
   /** Empty while the pod is at work. {@code nodeLost}: whether its node is not ready any more. */
   public Optional<Outcome> outcome(Pod pod, Task task, boolean nodeLost, Instant now) {
     String time = pod.getMetadata().getCreationTimestamp();
-    PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
-    List<ContainerStatus> containers =
-        Stream.concat(
-                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-            .filter(c -> c.getState() != null)
-            .toList();
+    PodStatus status = status(pod);
+    List<ContainerStatus> containers = containers(status);
     TakeResult taken = result(containers, BackupPod.TAKE, TakeResult.class);
     SendResult sent = result(containers, BackupPod.SEND, SendResult.class);
     if (taken != null && (task.secret() == null || sent != null)) {
@@ -61,7 +60,8 @@ public record PodReader(ObjectMapper json) {
     boolean begun =
         containers.stream()
             .anyMatch(c -> c.getName().equals(BackupPod.TAKE) && c.getState().getWaiting() == null);
-    boolean late = Times.passed(time, begun ? task.limit().plus(BEYOND_LIMIT) : TO_START, now);
+    Duration limit = taken == null ? task.localLimit() : task.limit();
+    boolean late = Times.passed(time, begun ? limit.plus(BEYOND_LIMIT) : TO_START, now);
     return trouble(status, containers)
         .or(() -> nodeLost ? Optional.of("the node is not ready any more.") : Optional.empty())
         .or(() -> late ? Optional.of(lateness(pod, begun)) : Optional.empty())
@@ -69,6 +69,42 @@ public record PodReader(ObjectMapper json) {
             why ->
                 new Outcome(
                     task, time, taken, null, new Problem(reason(taken != null, begun), why)));
+  }
+
+  /** What the pod has done on its node, also if it is still sending. */
+  public Optional<Outcome> localOutcome(Pod pod, Task task) {
+    return taken(pod)
+        .map(
+            taken ->
+                new Outcome(task, pod.getMetadata().getCreationTimestamp(), taken, null, null));
+  }
+
+  /** The pod's image of etcd, if it has turned out to lack a program. */
+  public Optional<String> unusableImage(Pod pod) {
+    boolean unusable =
+        taken(pod).filter(TakeResult::cannotRestore).isPresent()
+            || containers(status(pod)).stream()
+                .flatMap(c -> Stream.ofNullable(c.getState().getTerminated()))
+                .anyMatch(end -> String.valueOf(end.getMessage()).startsWith(NO_PROGRAM));
+    return pod.getSpec().getInitContainers().stream()
+        .filter(c -> unusable && c.getName().equals(BackupPod.PROGRAMS))
+        .map(c -> c.getImage())
+        .findFirst();
+  }
+
+  private Optional<TakeResult> taken(Pod pod) {
+    return Optional.ofNullable(result(containers(status(pod)), BackupPod.TAKE, TakeResult.class));
+  }
+
+  private static PodStatus status(Pod pod) {
+    return Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+  }
+
+  private static List<ContainerStatus> containers(PodStatus status) {
+    return Stream.concat(
+            status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+        .filter(c -> c.getState() != null)
+        .toList();
   }
 
   private static EtcdReason reason(boolean taken, boolean begun) {

@@ -19,9 +19,13 @@ public record Task(
     @Nullable String request,
     boolean comparing,
     long databaseBytes) {
-  /** Slow disks and lines, and the file is read and written several times. */
+  /** Slow disks, and the file is read and written several times. */
   private static final long BYTES_PER_SECOND = 1 << 20;
 
+  /** The slowest line that the sender's own limits accept. */
+  private static final long LINE_BYTES_PER_SECOND = 100 << 10;
+
+  private static final long TOOLS_BYTES = 64 << 20;
   private static final Duration FIXED = Duration.ofMinutes(10);
 
   public String node() {
@@ -33,8 +37,15 @@ public record Task(
     return order.snapshot() != null;
   }
 
-  /** For the whole pod. Its steps have shorter limits of their own. */
+  /** For the whole pod. Each file is sent and read back. */
   public Duration limit() {
+    return localLimit()
+        .plusSeconds(
+            secret == null ? 0 : 2 * (databaseBytes + TOOLS_BYTES) / LINE_BYTES_PER_SECOND);
+  }
+
+  /** For all but the upload. The steps have shorter limits of their own. */
+  Duration localLimit() {
     return FIXED.plusSeconds(
         takesBackup() || secret != null ? databaseBytes / BYTES_PER_SECOND : 0);
   }

@@ -18,6 +18,9 @@ public final class BackupLine {
                 ? "none is proven yet."
                 : "%s on %s in %s, test restore in %d ms."
                     .formatted(last.time(), last.node(), status.folder(), last.restoreMillis()));
+    if (status.oldestTime() != null) {
+      line.append(" Oldest: ").append(status.oldestTime()).append('.');
+    }
     if (sent != null) {
       line.append(" Off-site: ").append(sent.time()).append('.');
     }

@@ -12,19 +12,22 @@ import java.util.List;
 
 /** Backups with the usual values for all that a test does not name. */
 public final class BackupSamples {
-  public static final BackupSettings SETTINGS =
-      new BackupSettings(
-          "mainstay:1",
-          "",
-          "/var/lib/mainstay/etcd",
-          List.of("bucket"),
-          true,
-          List.of("etcd-client"),
-          new BackupSettings.Certificates(
-              "/etc/kubernetes/pki/etcd", "ca.crt", "client.crt", "client.key", true),
-          "");
+  public static final BackupSettings SETTINGS = settings("");
 
   private BackupSamples() {}
+
+  public static BackupSettings settings(String etcdImage) {
+    return new BackupSettings(
+        "mainstay:1",
+        etcdImage,
+        "/var/lib/mainstay/etcd",
+        List.of("bucket"),
+        true,
+        List.of("etcd-client"),
+        new BackupSettings.Certificates(
+            "/etc/kubernetes/pki/etcd", "ca.crt", "client.crt", "client.key", true),
+        "");
+  }
 
   public static ProvenBackup proven(String node, Instant time) {
     String at = time.truncatedTo(ChronoUnit.SECONDS).toString();
@@ -43,9 +46,8 @@ public final class BackupSamples {
             new TakeResult(null, backup, 1, null, null, null),
             new SendResult(backup.name(), 300, null),
             null);
-    BackupStatus status =
-        BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome, time);
+    BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);
     return BackupLedger.current(
-        status, new BackupSpec(15, 8, null), List.of(), "bucket", null, time);
+        status, new BackupSpec(15, 8, null), List.of(), "bucket", null, null, time);
   }
 }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param snapshot null if the pod takes no backup
  * @param offsite whether the newest proven backup of the node is encrypted and sent
  * @param keys whether the cluster's keys are sent too
+ * @param keepDays for which older backups stay too; 0 if none do
+ * @param requested whether somebody has asked for this backup
+ * @param provenTools checksums of the tools that have restored a backup on some node
  */
 public record BackupOrder(
     String topology,
@@ -24,7 +27,31 @@ public record BackupOrder(
     int keep,
     @Nullable Snapshot snapshot,
     boolean offsite,
-    boolean keys) {
+    boolean keys,
+    int keepDays,
+    boolean requested,
+    List<String> provenTools) {
+
+  public BackupOrder {
+    // The order of an older operator has none.
+    provenTools = provenTools == null ? List.of() : provenTools;
+  }
+
+  /** Without older backups and proven tools. */
+  public BackupOrder(
+      String topology,
+      String node,
+      boolean stacked,
+      String clusterId,
+      List<Peer> members,
+      int keep,
+      @Nullable Snapshot snapshot,
+      boolean offsite,
+      boolean keys) {
+    this(
+        topology, node, stacked, clusterId, members, keep, snapshot, offsite, keys, 0, false,
+        List.of());
+  }
 
   /** A member of etcd with its first peer URL. */
   public record Peer(String name, String url) {}

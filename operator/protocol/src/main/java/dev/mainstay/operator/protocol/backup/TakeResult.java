@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param hash of the backup that this pod took
  * @param membersAgree null if the hash of the order could not be compared
  * @param sealFailure why something is missing in the outbox
+ * @param oldestTime of the oldest proven backup on the node
+ * @param provenTools checksum of the tools, if they have restored a backup in this pod
+ * @param cannotRestore whether the failure is that etcd's image has no program for a restore
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -18,4 +21,19 @@ public record TakeResult(
     int count,
     @Nullable KeyHash hash,
     @Nullable Boolean membersAgree,
-    @Nullable BackupFailure sealFailure) {}
+    @Nullable BackupFailure sealFailure,
+    @Nullable String oldestTime,
+    @Nullable String provenTools,
+    boolean cannotRestore) {
+
+  /** Without the oldest backup and the tools. */
+  public TakeResult(
+      @Nullable BackupFailure failure,
+      @Nullable ProvenBackup newest,
+      int count,
+      @Nullable KeyHash hash,
+      @Nullable Boolean membersAgree,
+      @Nullable BackupFailure sealFailure) {
+    this(failure, newest, count, hash, membersAgree, sealFailure, null, null, false);
+  }
+}

@@ -1,0 +1,11 @@
+# etcd.yaml with backups that reach back a week. It needs the chart's value backup.enabled=true.
+apiVersion: mainstay.dev/v1alpha1
+kind: EtcdTopology
+metadata:
+  name: main
+spec:
+  topology: Stacked
+  backup:
+    intervalMinutes: 15
+    keep: 8
+    keepDays: 7

@@ -1,0 +1,66 @@
+package dev.mainstay.operator.backup.folder;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Bytes of a disk, and how many of them backups may use. */
+public record DiskSpace(long free, long total) {
+  private static final long MIB = 1 << 20;
+  private static final long MIN_RESERVE = 2048 * MIB;
+
+  /** For the log files of the throw-away etcd, and for the tools in the outbox. */
+  private static final long MARGIN = 256 * MIB;
+
+  /** By default, the kubelet evicts pods below these shares of its own and of the images' disk. */
+  private static final int NODE_PERCENT = 10;
+
+  private static final int IMAGES_PERCENT = 15;
+  private static final int HISTORY_PERCENT = 20;
+
+  public static DiskSpace of(Path folder) {
+    // Unlike a FileStore, this does not need to find the folder in the table of mounts.
+    var file = folder.toFile();
+    return new DiskSpace(file.getUsableSpace(), file.getTotalSpace());
+  }
+
+  /** Device numbers would not tell: the subvolumes of one Btrfs disk have different ones. */
+  public boolean isSameDisk(DiskSpace other) {
+    return total == other.total && Math.abs(free - other.free) < MARGIN;
+  }
+
+  /**
+   * The free bytes that a backup needs. If the disk is below the threshold for images whatever we
+   * delete, it has no images or another threshold, and a refusal would prevent no eviction.
+   */
+  public long neededForBackup(long databaseBytes, List<StoredBackup> expendable) {
+    long usual = needed(databaseBytes, share(IMAGES_PERCENT) + MARGIN);
+    return free >= share(IMAGES_PERCENT) || toReach(usual, expendable).isPresent()
+        ? usual
+        : needed(databaseBytes, share(NODE_PERCENT));
+  }
+
+  /** The free bytes below which a node keeps no history. They include the next backup. */
+  public long neededForHistory(long databaseBytes) {
+    return needed(databaseBytes, share(HISTORY_PERCENT) + MARGIN);
+  }
+
+  /** The first backups whose deletion leaves {@code needed} free; empty if all are too few. */
+  public Optional<List<StoredBackup>> toReach(long needed, List<StoredBackup> candidates) {
+    long reached = free;
+    int count = 0;
+    while (reached < needed && count < candidates.size()) {
+      reached += candidates.get(count++).bytes();
+    }
+    return reached < needed ? Optional.empty() : Optional.of(candidates.subList(0, count));
+  }
+
+  /** The snapshot and its restored copy, a tenth for growth, and a reserve for others. */
+  private static long needed(long databaseBytes, long reserve) {
+    return databaseBytes * 22 / 10 + Math.max(reserve, MIN_RESERVE);
+  }
+
+  private long share(int percent) {
+    return total / 100 * percent;
+  }
+}
