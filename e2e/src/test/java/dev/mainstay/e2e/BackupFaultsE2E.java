@@ -4,17 +4,23 @@ import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Store;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Faults around a backup pod. The tests of operator/backup have those inside it. */
 @RequiresDocker
@@ -67,6 +73,96 @@ class BackupFaultsE2E {
     } finally {
       onAll("umount -l %1$s; rmdir %1$s; mv %1$s.disk %1$s".formatted(FOLDER));
     }
+  }
+
+  @Test
+  void fillingDiskFreesTheOldestBackup() {
+    // Given: a disk on which the older of two backups takes the room above the reserve
+    onAll(
+        """
+        mv %1$s %1$s.disk; mkdir %1$s; mount -t tmpfs -o size=2200m none %1$s; cd %1$s
+        old() {
+          name=etcd-2020010$1T000000Z-old
+          head -c $2 /dev/zero >$name.db
+          echo format=1 name=$name time=2020-01-0$1T00:00:00Z revision=$1 keys=1 bytes=$2 \\
+            sha256=%2$s save-millis=1 restore-millis=1 prove-millis=1 keys-compared=1 | tr ' ' '\\n' >$name.info
+        }
+        old 1 160000000; old 2 1
+        """
+            .formatted(FOLDER, "0".repeat(64)));
+    try {
+      // When
+      Backup next = backups.takeNow();
+
+      // Then
+      LabNode node = cluster.node(next.node());
+      assertThat(files(node))
+          .contains("etcd-20200102T000000Z-old.db")
+          .doesNotContain("etcd-20200101T000000Z-old.db");
+      assertThat(backups.status().nodes())
+          .anyMatch(n -> "2020-01-02T00:00:00Z".equals(n.oldestTime()));
+      assertThat(cluster.exec(node, "cat", FOLDER + "/" + next.name() + ".info").orThrow("cat"))
+          .contains("requested=true", "kubernetes-version=v1.");
+    } finally {
+      onAll("umount -l %1$s; rmdir %1$s; mv %1$s.disk %1$s".formatted(FOLDER));
+    }
+  }
+
+  @Test
+  void imageWithoutEtcdutlLeavesTheToolsAndItsRemedyWorks(@TempDir Path folder) throws IOException {
+    // Given: the name of the members' image stands for one like that of kubeadm 1.34.0
+    String image = "lab.invalid/etcd:no-etcdutl";
+    Images.build(
+        image,
+        Files.writeString(
+            folder.resolve("Dockerfile"),
+            """
+            FROM scratch
+            COPY --from=mainstay/lab-pods:dev /usr/local/bin/etcd /usr/local/bin/etcdctl /usr/local/bin/
+            """));
+    cluster.loadImages(List.of(image));
+    String own = "$(sed -n 's/^ *image: //p' /etc/kubernetes/manifests/etcd.yaml)";
+    String complete = "lab.invalid/etcd:complete";
+    tag(own, complete);
+    tag(image, own);
+    try {
+      // When, Then
+      assertThat(requestAndAwait("RestoreFailed")).contains("backup.image");
+      onAll(FOLDER + "/bin/etcdutl version");
+
+      // When
+      Backup last = backups.status().last();
+      mainstay.set("backup.image=" + complete);
+
+      // Then
+      assertThat(backups.takeNow().time()).isGreaterThan(last.time());
+    } finally {
+      tag(complete, own);
+    }
+  }
+
+  @Test
+  void slowUploadDelaysNoBackup() {
+    // Given
+    store.freeze();
+    try {
+      var _ = request();
+      mainstay.awaitEtcd("the upload is slow", LONG, s -> s.at("/backup").has("uploadingSince"));
+      BackupStatus before = backups.status();
+
+      // When
+      Backup next = backups.takeNow();
+
+      // Then
+      assertThat(next.time()).isGreaterThan(before.last().time());
+      assertThat(backups.status().uploadingSince()).isEqualTo(before.uploadingSince());
+    } finally {
+      store.unfreeze();
+    }
+    mainstay.awaitEtcd(
+        "the newest backup was sent",
+        LONG,
+        s -> s.at("/backup/offsite/name").equals(s.at("/backup/last/name")));
   }
 
   @Test
@@ -156,6 +252,10 @@ class BackupFaultsE2E {
     System.out.println(current);
     assertThat(current.path("reason").asText()).as(current.toString()).isEqualTo(reason);
     return current.path("message").asText();
+  }
+
+  private static void tag(String image, String name) {
+    onAll("ctr -n k8s.io images tag --force " + image + " " + name);
   }
 
   private static void secretKey(String key) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Reads, runs and copies images of the Docker engine. */
@@ -29,6 +30,15 @@ public final class Images {
   /** Returns the size of an image. */
   public static long bytes(String image) {
     return LabDocker.client().inspectImageCmd(image).exec().getSize();
+  }
+
+  /** Builds an image from a Dockerfile that needs only images of the engine. */
+  public static void build(String image, Path dockerfile) {
+    LabDocker.client()
+        .buildImageCmd(dockerfile.toFile())
+        .withTags(Set.of(image))
+        .start()
+        .awaitImageId(LOAD_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Copies images from the engine to running nodes. Replaces older versions of them. */
