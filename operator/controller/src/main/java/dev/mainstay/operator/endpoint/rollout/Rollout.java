@@ -44,6 +44,7 @@ public final class Rollout {
                 s.holders().isEmpty()
                     ? moreRolled(s).filter(x -> !x.isPassive())
                     : Optional.empty(),
+            HaproxyRollout::obsoleteReplaced,
             s -> HaproxyRollout.next(s, Component.LB_A),
             s -> HaproxyRollout.next(s, Component.LB_B),
             s -> HaproxyRollout.next(s, Component.VIP),

@@ -110,7 +110,7 @@ public final class PodReplacement {
         : pod.ready();
   }
 
-  private static Step replaced(Pod pod) {
+  public static Step replaced(Pod pod) {
     return new ReplacePod(pod.component(), pod.node(), pod.name());
   }
 

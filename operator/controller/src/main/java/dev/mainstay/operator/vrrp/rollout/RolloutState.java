@@ -75,6 +75,7 @@ public record RolloutState(
    * @param proven ready for long enough, and the node reports that this process runs the
    *     configuration of its template and works
    * @param trouble why it does not start or is not proven, or empty
+   * @param obsolete a load balancer whose configuration names none of the current API servers
    */
   public record Pod(
       Component component,
@@ -84,7 +85,8 @@ public record RolloutState(
       boolean ready,
       boolean proven,
       boolean deleting,
-      String trouble) {}
+      String trouble,
+      boolean obsolete) {}
 
   /**
    * A selected node.

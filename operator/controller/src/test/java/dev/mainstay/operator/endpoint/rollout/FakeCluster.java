@@ -322,7 +322,8 @@ final class FakeCluster {
         good,
         good,
         false,
-        good ? "" : "haproxy: ended with code 1");
+        good ? "" : "haproxy: ended with code 1",
+        false);
   }
 
   /**

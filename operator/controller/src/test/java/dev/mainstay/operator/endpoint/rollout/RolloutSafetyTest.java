@@ -212,7 +212,8 @@ class RolloutSafetyTest {
                   ready,
                   ready && !rarely(random),
                   rarely(random),
-                  ""));
+                  "",
+                  false));
         }
       }
     }

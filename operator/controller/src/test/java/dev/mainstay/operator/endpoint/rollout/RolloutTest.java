@@ -220,7 +220,8 @@ class RolloutTest {
     cluster.play(cluster.next());
     cluster.play(cluster.next());
     cluster.put(
-        new Pod(Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server"));
+        new Pod(
+            Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server", false));
 
     // Then
     assertThat(Messages.ofWait(cluster.next())).contains("not proven", "reaches no API server");
@@ -235,7 +236,8 @@ class RolloutTest {
     // Given
     cluster.want("v2");
     cluster.play(cluster.next());
-    cluster.put(new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer"));
+    cluster.put(
+        new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer", false));
 
     // Then
     assertThat(Messages.ofWait(cluster.next())).contains("lb-b of node b", "it does not answer");
