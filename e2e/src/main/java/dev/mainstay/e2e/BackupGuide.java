@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Backups and restores in a lab cluster, with the commands of {@code docs/backup.md}. */
 public final class BackupGuide {
   /** What a person types when the script asks for the cluster's name. */
-  private static final String ANSWER = "exec <<<lab\n";
+  static final String ANSWER = "exec <<<lab\n";
 
   private static final String CHART = "helm/mainstay";
   private static final Duration LIMIT = Duration.ofMinutes(8);
@@ -123,20 +123,5 @@ public final class BackupGuide {
 
   private List<LabNode> others(LabNode node) {
     return cluster.others(node).stream().filter(LabNode::controlPlane).toList();
-  }
-
-  /** Brings a cluster back on machines without Kubernetes. */
-  public static Mainstay restoreOn(KubeadmCluster machines, Store store, String privateKey) {
-    var guide = new Guide("backup.md", machines);
-    LabNode first = machines.nodes().getFirst();
-    store.installAge(first);
-    machines.write(first, "/key.txt", privateKey);
-    for (String step : List.of("fetch", "restore", "Nodes")) {
-      var _ =
-          guide.run(
-              store.variables() + ANSWER + guide.block("On the first new machine: " + step), first);
-    }
-    NewCluster.on(machines).join();
-    return Mainstay.installed(machines);
   }
 }

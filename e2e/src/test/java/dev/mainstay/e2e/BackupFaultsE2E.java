@@ -50,7 +50,7 @@ class BackupFaultsE2E {
   @AfterEach
   void backupsWorkAgain() {
     Backup next = backups.takeNow();
-    assertThat(store.objects()).contains("main/" + next.name() + ".tar.age");
+    assertThat(store.has(next.name())).as("the bucket has %s", next.name()).isTrue();
     assertThat(files(cluster.node(next.node())))
         .noneMatch(name -> name.endsWith(".new") || name.endsWith(".part"));
   }

@@ -305,16 +305,26 @@ public final class KubeadmCluster {
   }
 
   /**
-   * Destroys all machines with their disks. Returns as many new ones without Kubernetes, which have
-   * other names and addresses.
+   * Destroys all control-plane machines with their disks. Returns as many new ones without
+   * Kubernetes, which have other names and addresses. The workers keep running, but are not among
+   * the result's nodes.
    */
   public KubeadmCluster onNewMachines(List<String> images) {
-    Parallel.each(nodes, node -> LabDocker.remove(node.containerId()));
-    List<LabNode> fresh =
-        Parallel.map(
-            nodes, old -> setup.create(setup.seed(old.index() + nodes.size(), true), kept));
+    List<LabNode> lost = controlPlaneNodes();
+    Parallel.each(lost, node -> LabDocker.remove(node.containerId()));
+    KubeadmCluster fresh = machines(lost.stream().map(n -> n.index() + lost.size()).toList());
+    fresh.loadImages(images);
+    return fresh;
+  }
+
+  /** Starts the machine cp-19 without Kubernetes on the nodes' network. */
+  public KubeadmCluster spareMachine() {
+    return machines(List.of(19));
+  }
+
+  private KubeadmCluster machines(List<Integer> indexes) {
+    List<LabNode> fresh = Parallel.map(indexes, i -> setup.create(setup.seed(i, true), kept));
     setup.boot(fresh, fresh);
-    Images.load(images, fresh);
     return new KubeadmCluster(setup, kept, fresh);
   }
 

@@ -42,7 +42,7 @@ public final class Store {
 
   /** A line for a shell that sets the variables of {@code docs/backup.md}. */
   public String variables() {
-    return "ENDPOINT=http://%s:7070 BUCKET=backups ACCESS_KEY=lab SECRET_KEY=lab-secret\n"
+    return "export ENDPOINT=http://%s:7070 BUCKET=backups ACCESS_KEY=lab SECRET_KEY=lab-secret\n"
         .formatted(address);
   }
 
@@ -55,6 +55,11 @@ public final class Store {
         .orThrow("listing the bucket")
         .lines()
         .toList();
+  }
+
+  /** Whether the topology main has sent the backup of this name. */
+  public boolean has(String backup) {
+    return objects().stream().anyMatch(key -> key.startsWith("main/" + backup + "_"));
   }
 
   /** Gives a node the programs age and age-keygen. */

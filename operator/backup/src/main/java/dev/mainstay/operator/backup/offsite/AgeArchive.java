@@ -27,6 +27,9 @@ import java.util.concurrent.FutureTask;
 
 /** Streams files through tar and age. No unencrypted byte is written to a disk. */
 final class AgeArchive {
+  /** A file of this name may be in any folder, and goes to the top of the archive. */
+  static final String NOT_INCLUDED = "not-included.txt";
+
   private static final List<String> TAR =
       List.of(
           "tar",
@@ -40,6 +43,7 @@ final class AgeArchive {
           "--hard-dereference",
           "--no-recursion",
           "--no-unquote",
+          "--transform=s,.*/" + NOT_INCLUDED + "$," + NOT_INCLUDED + ",",
           // The kubelet would start the static pods as soon as they are unpacked in manifests/.
           "--transform=s,^manifests/,manifests.before/,");
 

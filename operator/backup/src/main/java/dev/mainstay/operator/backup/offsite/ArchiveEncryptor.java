@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.Digests;
+import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Encrypts a backup, the restore tools and the cluster's keys into the outbox. */
 public final class ArchiveEncryptor {
@@ -51,14 +53,15 @@ public final class ArchiveEncryptor {
       Instant now)
       throws BackupException {
     var encryptor = new ArchiveEncryptor(order.node(), Recipients.read(store), outbox, now);
-    encryptor.encryptBackup(backups, backupName);
-    encryptor.encryptTools(backups);
+    var cluster = encryptor.encryptBackup(backups, backupName);
+    encryptor.encryptTools(backups, cluster);
     if (order.keys() && order.stacked()) {
-      encryptor.encryptKeys(kubernetes);
+      encryptor.encryptKeys(kubernetes, cluster);
     }
   }
 
-  private void encryptBackup(Path backups, String name) throws BackupException {
+  /** Returns the backup's cluster. After a restore, that may not be the one of the order. */
+  private String encryptBackup(Path backups, String name) throws BackupException {
     try {
       var object =
           ObjectName.parse(name + ObjectName.SUFFIX)
@@ -68,13 +71,31 @@ public final class ArchiveEncryptor {
       if (!info.contains("sha256=" + Digests.sha256(backups.resolve(name + ".db")))) {
         throw new IOException("the file does not have the SHA-256 that its .info file names");
       }
-      write(backups, List.of(name + ".db", name + ".info"), object);
+      var cluster = cluster(info);
+      write(
+          backups,
+          List.of(name + ".db", name + ".info"),
+          new ObjectName(Kind.BACKUP, object.time(), object.node(), cluster, ""));
+      return cluster;
     } catch (IOException e) {
       throw failure("the backup " + name, e, "Check the node's disk, and take a new backup.");
     }
   }
 
-  private void encryptTools(Path backups) throws BackupException {
+  /** etcd's id is not enough: kubeadm init at the same address gives a new cluster the same one. */
+  private static String cluster(List<String> info) {
+    var ca = hex(info, BackupInfo.CA, 64).map(hash -> "." + hash.substring(0, 8)).orElse("");
+    return hex(info, "cluster-id", 16).map(id -> id + ca).orElse("");
+  }
+
+  private static Optional<String> hex(List<String> info, String key, int digits) {
+    return info.stream()
+        .filter(line -> line.matches(key + "=[0-9a-f]{" + digits + "}"))
+        .map(line -> line.substring(key.length() + 1))
+        .findFirst();
+  }
+
+  private void encryptTools(Path backups, String cluster) throws BackupException {
     try (var programs = Files.list(backups.resolve("bin"))) {
       var files = new ArrayList<>(List.of("restore"));
       programs
@@ -82,7 +103,7 @@ public final class ArchiveEncryptor {
           .map(file -> backups.relativize(file).toString())
           .sorted()
           .forEach(files::add);
-      var object = new ObjectName(Kind.TOOLS, now, node, digest(backups, files));
+      var object = new ObjectName(Kind.TOOLS, now, node, cluster, digest(backups, files));
       // A change of this small file is not worth another upload of etcd's programs.
       if (Files.exists(backups.resolve(CLUSTER_INFO))) {
         files.add(CLUSTER_INFO);
@@ -94,13 +115,29 @@ public final class ArchiveEncryptor {
     }
   }
 
-  private void encryptKeys(Path kubernetes) throws BackupException {
+  private void encryptKeys(Path kubernetes, String cluster) throws BackupException {
     try {
-      var files = ClusterKeys.files(kubernetes);
-      write(kubernetes, files, new ObjectName(Kind.KEYS, now, node, digest(kubernetes, files)));
+      var found = ClusterKeys.find(kubernetes);
+      var files = new ArrayList<>(found.files());
+      var list = outbox.resolve(AgeArchive.NOT_INCLUDED).toAbsolutePath();
+      try {
+        if (!found.omitted().isEmpty()) {
+          files.add(Files.write(list, found.omitted()).toString());
+        }
+        write(
+            kubernetes,
+            files,
+            new ObjectName(Kind.KEYS, now, node, cluster, digest(kubernetes, files)));
+      } finally {
+        Files.deleteIfExists(list);
+      }
+      if (!found.omittedKeys().isEmpty()) {
+        throw new IOException(
+            String.join(", ", found.omittedKeys()) + ". The other files are sent");
+      }
     } catch (IOException | UncheckedIOException e) {
       throw failure(
-          "the cluster's keys",
+          "all of the cluster's keys",
           e,
           "Keep the keys and the encryption configuration below /etc/kubernetes, owned by root. Or"
               + " set the chart's value backup.keys=false and keep a copy of these files"

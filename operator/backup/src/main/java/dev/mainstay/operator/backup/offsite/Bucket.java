@@ -1,5 +1,7 @@
 package dev.mainstay.operator.backup.offsite;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.mainstay.operator.backup.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -9,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -55,13 +57,20 @@ final class Bucket implements AutoCloseable {
    */
   record Download(@Nullable String sha256, @Nullable Instant modified) {}
 
-  /** All objects with names that Mainstay makes. An incomplete listing is a failure. */
-  Set<ObjectName> list() {
-    var names = new HashSet<ObjectName>();
+  /**
+   * All objects with names that Mainstay makes, and when the store received them. An incomplete
+   * listing is a failure.
+   */
+  Map<ObjectName, Instant> list() {
+    var names = new HashMap<ObjectName, Instant>();
     var request = ListObjectsV2Request.builder().bucket(bucket).prefix(folder).delimiter("/");
     for (int pages = 0; pages < MAX_PAGES && names.size() <= MAX_OBJECTS; pages++) {
       var page = s3.listObjectsV2(request.build());
-      page.contents().forEach(object -> name(object.key()).ifPresent(names::add));
+      for (var object : page.contents()) {
+        name(object.key())
+            .ifPresent(
+                name -> names.put(name, requireNonNullElse(object.lastModified(), name.time())));
+      }
       if (!Boolean.TRUE.equals(page.isTruncated())) {
         return names;
       }

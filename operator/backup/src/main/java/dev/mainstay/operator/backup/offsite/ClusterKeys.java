@@ -1,6 +1,5 @@
 package dev.mainstay.operator.backup.offsite;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -27,14 +27,33 @@ public final class ClusterKeys {
           "pki/etcd/ca.crt",
           "pki/etcd/ca.key");
 
-  private static final Pattern COMMENT = Pattern.compile("(?m)(^|[ \\t])#.*$");
+  private static final List<String> MANIFESTS =
+      List.of(
+          API_SERVER, "manifests/kube-controller-manager.yaml", "manifests/kube-scheduler.yaml");
 
-  /** The value follows an equals sign, or is the next item of the list of arguments. */
-  private static final Pattern FLAG =
+  /** kubeadm makes these for each node, and refuses those of another one. */
+  private static final Pattern OF_ONE_NODE =
       Pattern.compile(
-          "--encryption-provider-config(?:=|[\"']?(?:\\s*,|\\s+-)?\\s+|[\"'],)[\"']?([^\\s\"',\\]]*)");
+          "(admin|super-admin|kubelet|scheduler|controller-manager)\\.conf"
+              + "|pki/(apiserver|(apiserver-(kubelet|etcd)|front-proxy)-client)\\.(crt|key)");
 
-  private ClusterKeys() {}
+  private final Path kubernetes;
+  private final Set<String> files = new TreeSet<>();
+  private final Set<String> omitted = new TreeSet<>();
+
+  private ClusterKeys(Path kubernetes) {
+    this.kubernetes = kubernetes;
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param files relative to the node's /etc/kubernetes
+   * @param omitted for each file that cannot be sent, its path and the reason
+   * @param omittedKeys those of them that nobody can write again: keys and the encryption
+   *     configuration
+   */
+  record Found(List<String> files, List<String> omitted, List<String> omittedKeys) {}
 
   /**
    * The file that the API server's flag --encryption-provider-config names.
@@ -45,64 +64,85 @@ public final class ClusterKeys {
    */
   public static Optional<Path> encryptionConfig(Path kubernetes) {
     try {
-      return flag(kubernetes).flatMap(ClusterKeys::relative).map(kubernetes::resolve);
+      return FileReferences.encryptionConfig(kubernetes.resolve(API_SERVER))
+          .flatMap(ClusterKeys::relative)
+          .map(kubernetes::resolve);
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  /** The keys, the encryption configuration and the manifests, relative to {@code kubernetes}. */
-  static List<String> files(Path kubernetes) throws IOException {
-    var files = new TreeSet<String>();
+  /** The keys, the manifests, and the configurations that the manifests name. */
+  static Found find(Path kubernetes) throws IOException {
+    var search = new ClusterKeys(kubernetes);
+    search.addKeys();
+    var omittedKeys = List.copyOf(search.omitted);
+    search.addManifests();
+    return new Found(List.copyOf(search.files), List.copyOf(search.omitted), omittedKeys);
+  }
+
+  private void addKeys() throws IOException {
     for (var name : PKI) {
       // A cluster with an external CA has no ca.key. A file that we may not look at is an error.
       if (!Files.notExists(kubernetes.resolve(name), NOFOLLOW_LINKS)) {
-        files.add(name);
+        add(ON_NODE + "/" + name);
       }
     }
-    if (files.isEmpty()) {
+    if (files.isEmpty() && omitted.isEmpty()) {
       throw new IOException(ON_NODE + "/pki has no keys");
     }
-    var config = flag(kubernetes);
+    var config = FileReferences.encryptionConfig(kubernetes.resolve(API_SERVER));
     if (config.isPresent()) {
-      files.add(relative(config.get()).orElseThrow(() -> outside(config.get())).toString());
+      add(config.get());
     }
+  }
+
+  private void addManifests() throws IOException {
     var manifests = kubernetes.resolve("manifests");
-    if (!Files.notExists(manifests)) {
-      try (var entries = Files.list(manifests)) {
-        entries
-            .filter(Files::isRegularFile)
-            .map(file -> kubernetes.relativize(file).toString())
-            .filter(name -> !name.startsWith("manifests/.")) // the kubelet ignores these too
-            .forEach(files::add);
+    if (Files.notExists(manifests)) {
+      return;
+    }
+    try (var entries = Files.list(manifests)) {
+      for (var file : entries.filter(Files::isRegularFile).toList()) {
+        var name = kubernetes.relativize(file).toString();
+        // The kubelet ignores hidden files too.
+        if (!name.startsWith("manifests/.")
+            && add(ON_NODE + "/" + name)
+            && MANIFESTS.contains(name)) {
+          for (var config : FileReferences.inManifest(file)) {
+            addConfig(config);
+          }
+        }
       }
     }
-    var root = kubernetes.toRealPath();
-    for (var name : files) {
-      // A link that leaves the folder would lead to a file of this container, not of the node.
-      if (!kubernetes.resolve(name).toRealPath().startsWith(root)) {
-        throw new IOException(ON_NODE + "/" + name + " is a link to a file outside " + ON_NODE);
+  }
+
+  private void addConfig(String onNode) throws IOException {
+    if (add(onNode)) {
+      var folder = onNode.substring(0, onNode.lastIndexOf('/') + 1);
+      for (var path : FileReferences.inConfig(kubernetes.resolve(relative(onNode).orElseThrow()))) {
+        addConfig(path.startsWith("/") ? path : folder + path);
       }
     }
-    return List.copyOf(files);
   }
 
-  private static IOException outside(String config) {
-    return new IOException("the encryption configuration " + config + " is outside " + ON_NODE);
-  }
-
-  private static Optional<String> flag(Path kubernetes) throws IOException {
-    var manifest = kubernetes.resolve(API_SERVER);
-    if (Files.notExists(manifest)) {
-      return Optional.empty();
+  /** Returns whether the file can be sent and was not known yet. */
+  private boolean add(String onNode) throws IOException {
+    var name = relative(onNode).map(Path::toString).orElse("");
+    var file = kubernetes.resolve(name);
+    if (name.isEmpty()) {
+      omitted.add(onNode + " is outside " + ON_NODE);
+    } else if (Files.notExists(file, NOFOLLOW_LINKS)) {
+      omitted.add(onNode + " is missing");
+    } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      omitted.add(onNode + " cannot be read");
+    } else if (!file.toRealPath().startsWith(kubernetes.toRealPath())) {
+      // Such a link leads to a file of this container, not of the node.
+      omitted.add(onNode + " is a link to a file outside " + ON_NODE);
+    } else {
+      return !OF_ONE_NODE.matcher(name).matches() && files.add(name);
     }
-    var text = COMMENT.matcher(new String(Files.readAllBytes(manifest), UTF_8)).replaceAll("");
-    // The API server uses the last value of a repeated flag.
-    return FLAG.matcher(text)
-        .results()
-        .map(match -> match.group(1))
-        .reduce((first, second) -> second)
-        .filter(value -> !value.isEmpty());
+    return false;
   }
 
   private static Optional<Path> relative(String onNode) {

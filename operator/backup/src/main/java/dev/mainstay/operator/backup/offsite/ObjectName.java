@@ -7,18 +7,24 @@ import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * The name of an encrypted file, in the outbox and in the bucket. These names are stored data.
  *
+ * @param cluster etcd's cluster id, then a dot and the beginning of the CA's fingerprint if that is
+ *     known. Empty in the names of older versions, which read it as a part of the node's name
  * @param digest of the content and the recipients; empty for a backup
  */
-record ObjectName(Kind kind, Instant time, String node, String digest) {
+record ObjectName(Kind kind, Instant time, String node, String cluster, String digest) {
   static final String SUFFIX = ".tar.age";
   static final Comparator<ObjectName> OLDEST_FIRST =
       Comparator.comparing(ObjectName::time).thenComparing(ObjectName::file);
+
+  /** The name of a Node has no underscore. */
+  private static final String ORIGIN = "([\\w.-]{1,253}?)(?:_([0-9a-f]{16}(?:\\.[0-9a-f]{8})?))?";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
@@ -37,7 +43,7 @@ record ObjectName(Kind kind, Instant time, String node, String digest) {
     Kind(String word, String digest) {
       this.word = word;
       this.pattern =
-          Pattern.compile(word + "-(\\d{8}T\\d{6}Z)-([\\w.-]{1,253})" + digest + "\\.tar\\.age");
+          Pattern.compile(word + "-(\\d{8}T\\d{6}Z)-" + ORIGIN + digest + "\\.tar\\.age");
     }
   }
 
@@ -48,7 +54,8 @@ record ObjectName(Kind kind, Instant time, String node, String digest) {
       if (match.matches()) {
         try {
           var time = TIME.parse(match.group(1), Instant::from);
-          return Optional.of(new ObjectName(kind, time, match.group(2), match.group(3)));
+          var cluster = Objects.requireNonNullElse(match.group(3), "");
+          return Optional.of(new ObjectName(kind, time, match.group(2), cluster, match.group(4)));
         } catch (DateTimeParseException e) {
           return Optional.empty();
         }
@@ -57,20 +64,23 @@ record ObjectName(Kind kind, Instant time, String node, String digest) {
     return Optional.empty();
   }
 
-  /** The name without {@link #SUFFIX}. For a backup, this is its name on the node. */
+  /** Kind, time and node. For a backup, this is its name on the node. */
   String stem() {
-    return kind.word + "-" + TIME.format(time) + "-" + node + (isBackup() ? "" : "-" + digest);
+    return kind.word + "-" + TIME.format(time) + "-" + node;
   }
 
   String file() {
-    return stem() + SUFFIX;
+    return stem()
+        + (cluster.isEmpty() ? "" : "_" + cluster)
+        + (isBackup() ? "" : "-" + digest)
+        + SUFFIX;
   }
 
   boolean isBackup() {
     return kind == Kind.BACKUP;
   }
 
-  boolean hasKindAndNodeOf(ObjectName other) {
-    return kind == other.kind && node.equals(other.node);
+  boolean isVersionOf(ObjectName other) {
+    return kind == other.kind && node.equals(other.node) && cluster.equals(other.cluster);
   }
 }

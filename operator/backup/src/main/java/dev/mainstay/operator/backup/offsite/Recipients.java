@@ -35,7 +35,7 @@ record Recipients(List<String> keys) {
     for (int i = 0; i < lines.size(); i++) {
       var line = lines.get(i);
       var where = "Line " + (i + 1) + " of recipients in the off-site Secret ";
-      if (line.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-1")
+      if (line.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-")
           || line.contains("PRIVATE KEY-----")) {
         throw failure(
             where + "has a private key. Remove it, and keep a new key outside the cluster.");
@@ -44,6 +44,12 @@ record Recipients(List<String> keys) {
       while (words.find()) {
         if (words.group().startsWith("ssh-")) {
           throw failure(where + "has an ssh key, but only age keys are supported.");
+        }
+        if (words.group().startsWith("age1pq1")) {
+          throw failure(
+              where
+                  + "has a post-quantum key, but only X25519 keys are supported. Move key.txt"
+                  + " away, and make another key with `age-keygen -pq=false -o key.txt`.");
         }
         if (!isPublicKey(words.group())) {
           throw failure(where + "is not an age X25519 public key.");

@@ -2,66 +2,117 @@ package dev.mainstay.operator.backup.offsite;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toMap;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Decides which objects in the bucket are no longer needed. */
+/**
+ * Decides which objects in the bucket are no longer needed. Several clusters may write to one
+ * folder, and a backup of one never stands in for that of another.
+ */
 final class Retention {
   private static final Duration KEEP_ALL = Duration.ofDays(1);
-  private static final Duration KEEP_DAILY = Duration.ofDays(30);
+
+  /** Today and 30 more. Only days with a backup count, so a pause costs no copy. */
+  private static final int KEEP_DAYS = 31;
+
+  /** S3 accepts requests from a clock that is this far off. fetch-backup.sh has the same limit. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(15);
 
   private Retention() {}
+
+  private record Backup(ObjectName name, Instant uploaded) {
+    boolean fromTheFuture() {
+      return name.time().isAfter(uploaded.plus(CLOCK_SKEW));
+    }
+
+    Instant time() {
+      return fromTheFuture() ? uploaded : name.time();
+    }
+
+    Instant day() {
+      return time().truncatedTo(ChronoUnit.DAYS);
+    }
+
+    /** Without a cluster id, each node may belong to another cluster. */
+    String source() {
+      return name.cluster().isEmpty() ? name.node() : name.cluster();
+    }
+  }
 
   /**
    * The objects to delete, oldest first.
    *
-   * @param stored the complete content of the topology's folder
+   * @param stored the complete content of the topology's folder, with the times of the uploads by
+   *     the store's clock
    * @param inUse the backup that was just sent, with its tools and keys
    */
   static List<ObjectName> expired(
-      Collection<ObjectName> stored, Set<ObjectName> inUse, Instant now) {
-    var sorted = stored.stream().distinct().sorted(ObjectName.OLDEST_FIRST).toList();
+      Map<ObjectName, Instant> stored, Set<ObjectName> inUse, Instant now) {
+    var sorted = stored.keySet().stream().sorted(ObjectName.OLDEST_FIRST).toList();
+    var backups =
+        stored.entrySet().stream()
+            .filter(object -> object.getKey().isBackup())
+            .map(object -> new Backup(object.getKey(), object.getValue()))
+            .toList();
     var kept = new HashSet<>(inUse);
-    kept.addAll(keptBackups(sorted.stream().filter(ObjectName::isBackup).toList(), now));
-    var backupTimes =
-        kept.stream()
-            .filter(ObjectName::isBackup)
-            .map(ObjectName::time)
-            .collect(toCollection(TreeSet::new));
+    kept.addAll(keptBackups(backups, now));
     sorted.stream()
         .filter(name -> !name.isBackup())
-        .collect(groupingBy(name -> name.kind() + " " + name.node()))
+        .collect(groupingBy(name -> List.of(name.kind(), name.node(), name.cluster())))
         .values()
-        .forEach(versions -> kept.addAll(keptVersions(versions, backupTimes)));
+        .forEach(
+            versions ->
+                kept.addAll(
+                    keptVersions(versions, backupTimes(kept, versions.getFirst().cluster()))));
     return sorted.stream().filter(name -> !kept.contains(name)).toList();
   }
 
-  private static Set<ObjectName> keptBackups(List<ObjectName> oldestFirst, Instant now) {
-    var kept = new HashSet<ObjectName>();
-    var newestOfDay = new HashMap<Instant, ObjectName>();
-    for (var backup : oldestFirst) {
-      if (!backup.time().isBefore(now.minus(KEEP_ALL))) {
-        kept.add(backup);
-      } else if (!backup.time().isBefore(now.minus(KEEP_DAILY))) {
-        newestOfDay.put(backup.time().truncatedTo(ChronoUnit.DAYS), backup);
-      }
-    }
-    // A day that has one of the recent backups needs no other.
-    kept.forEach(backup -> newestOfDay.remove(backup.time().truncatedTo(ChronoUnit.DAYS)));
-    kept.addAll(newestOfDay.values());
-    if (!oldestFirst.isEmpty()) {
-      kept.add(oldestFirst.getLast());
-    }
-    return kept;
+  private static List<ObjectName> keptBackups(List<Backup> all, Instant now) {
+    var days =
+        all.stream()
+            .map(Backup::day)
+            .filter(day -> !day.isAfter(now))
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .limit(KEEP_DAYS)
+            .toList();
+    var recent = all.stream().filter(b -> !b.time().isBefore(now.minus(KEEP_ALL)));
+    var daily =
+        last(
+            all.stream().filter(b -> days.contains(b.day())),
+            b -> List.of(b.name().cluster(), b.day(), b.fromTheFuture()),
+            Backup::time);
+    var newest = last(all.stream().filter(b -> !b.fromTheFuture()), Backup::source, Backup::time);
+    // If a node's clock was behind, the newest backup has an old name.
+    var lastSent = last(all.stream(), Backup::source, Backup::uploaded);
+    return Stream.of(recent, daily, newest, lastSent).flatMap(s -> s.map(Backup::name)).toList();
+  }
+
+  /** The last backup of each group. */
+  private static Stream<Backup> last(
+      Stream<Backup> backups, Function<Backup, Object> group, Function<Backup, Instant> time) {
+    var order = Comparator.comparing(time).thenComparing(Backup::name, ObjectName.OLDEST_FIRST);
+    return backups.collect(toMap(group, b -> b, BinaryOperator.maxBy(order))).values().stream();
+  }
+
+  private static NavigableSet<Instant> backupTimes(Set<ObjectName> objects, String cluster) {
+    return objects.stream()
+        .filter(name -> name.isBackup() && name.cluster().equals(cluster))
+        .map(ObjectName::time)
+        .collect(toCollection(TreeSet::new));
   }
 
   /**

@@ -21,7 +21,7 @@ final class StoreClient {
     var retries =
         AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(ATTEMPTS).build();
     return S3Client.builder()
-        .httpClient(new StoreConnections(settings.tls(), timeouts))
+        .httpClient(new StoreConnections(settings, timeouts))
         .endpointOverride(settings.endpoint())
         .forcePathStyle(true)
         // If one of these three were left open, the SDK could ask a cloud's metadata service.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import javax.net.ssl.HttpsURLConnection;
@@ -28,10 +29,17 @@ final class StoreConnections implements SdkHttpClient {
   private static final int MAX_XML_BYTES = 4 << 20;
 
   private final @Nullable SSLSocketFactory tls;
+  private final Proxy proxy;
   private final int silenceMillis;
 
-  StoreConnections(@Nullable SSLSocketFactory tls, Timeouts timeouts) {
-    this.tls = tls;
+  StoreConnections(StoreSettings settings, Timeouts timeouts) {
+    var url = settings.proxy();
+    this.proxy =
+        url == null
+            ? Proxy.NO_PROXY
+            : new Proxy(
+                Proxy.Type.HTTP, InetSocketAddress.createUnresolved(url.getHost(), url.getPort()));
+    this.tls = settings.tls();
     this.silenceMillis = Math.toIntExact(timeouts.silence().toMillis());
   }
 
@@ -68,7 +76,7 @@ final class StoreConnections implements SdkHttpClient {
 
   private HttpURLConnection open(URI uri, SdkHttpRequest request) {
     try {
-      var connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+      var connection = (HttpURLConnection) uri.toURL().openConnection(proxy);
       if (tls != null && connection instanceof HttpsURLConnection https) {
         https.setSSLSocketFactory(tls);
       }

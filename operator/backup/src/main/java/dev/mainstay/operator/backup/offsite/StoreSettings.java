@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * secret under the wrong key.
  *
  * @param prefix empty, or ends with a slash
+ * @param proxy null for a direct connection
  * @param tls null for an http endpoint
  */
 record StoreSettings(
@@ -36,6 +37,7 @@ record StoreSettings(
     String prefix,
     String accessKey,
     String secretKey,
+    @Nullable URI proxy,
     @Nullable SSLSocketFactory tls) {
 
   static StoreSettings read(Path store) throws BackupException {
@@ -59,19 +61,40 @@ record StoreSettings(
         prefix(optional(store, "prefix")),
         accessKey,
         required(store, "secretKey"),
+        proxy(optional(store, "proxy")),
         endpoint.getScheme().equals("https") ? tls(optional(store, "ca.crt")) : null);
   }
 
   /** Names the store in messages, and leaves the keys out. */
   @Override
   public String toString() {
-    return "bucket " + bucket + " at " + endpoint;
+    return "bucket "
+        + bucket
+        + " at "
+        + endpoint
+        + (proxy == null ? "" : " through the proxy " + proxy);
   }
 
   private static URI endpoint(String text) throws BackupException {
     var remedy =
         "Give a URL such as https://s3.example.com, without a user, password or query."
             + " Put an IPv6 address in brackets.";
+    return url("endpoint", text, remedy);
+  }
+
+  private static @Nullable URI proxy(String text) throws BackupException {
+    if (text.isEmpty()) {
+      return null;
+    }
+    var remedy = "Give an http URL with a port and no user, such as http://proxy.example.com:3128.";
+    var uri = url("proxy", text, remedy);
+    if (!uri.getScheme().equals("http") || uri.getPort() < 1 || !uri.getRawPath().isEmpty()) {
+      throw invalid("proxy", remedy);
+    }
+    return uri;
+  }
+
+  private static URI url(String key, String text, String remedy) throws BackupException {
     try {
       var uri = new URI(text.replaceFirst("/+$", ""));
       if (!("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))
@@ -80,11 +103,11 @@ record StoreSettings(
           || uri.getRawUserInfo() != null
           || uri.getRawQuery() != null
           || uri.getRawFragment() != null) {
-        throw invalid("endpoint", remedy);
+        throw invalid(key, remedy);
       }
       return uri;
     } catch (URISyntaxException e) {
-      throw invalid("endpoint", remedy);
+      throw invalid(key, remedy);
     }
   }
 

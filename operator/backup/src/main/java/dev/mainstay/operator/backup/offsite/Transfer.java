@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ final class Transfer {
   private final String store;
   private final Path outbox;
   private final Clock clock;
-  private final Set<ObjectName> stored = new HashSet<>();
+  private final Map<ObjectName, Instant> stored = new HashMap<>();
   private final Set<ObjectName> inUse = new HashSet<>();
   private @Nullable Instant storeTime;
 
@@ -79,7 +81,7 @@ final class Transfer {
   /** Returns why the listing has failed. The backup is still worth sending then. */
   private @Nullable BackupFailure list() throws BackupException {
     try {
-      stored.addAll(bucket.list());
+      stored.putAll(bucket.list());
       return null;
     } catch (SdkException e) {
       var cause = "Cannot list " + store + ": " + StoreErrors.explain(e);
@@ -101,8 +103,9 @@ final class Transfer {
 
   /** The newest stored tools or keys of the node, if they have the same digest as the file. */
   private Optional<ObjectName> unchangedVersion(ObjectName file) {
-    return stored.stream()
-        .filter(name -> !name.isBackup() && name.hasKindAndNodeOf(file))
+    return stored.keySet().stream()
+        .filter(name -> !name.isBackup() && name.isVersionOf(file))
+        .filter(name -> !name.time().isAfter(file.time()))
         .max(ObjectName.OLDEST_FIRST)
         .filter(newest -> newest.digest().equals(file.digest()));
   }
@@ -121,7 +124,7 @@ final class Transfer {
       download = bucket.download(name, Files.size(file));
     } catch (SdkException e) {
       // An earlier pod may have proven this backup, and nothing shows that the new copy is bad.
-      var leftover = stored.contains(name) ? "" : discard(name);
+      var leftover = stored.containsKey(name) ? "" : discard(name);
       throw failure("Cannot read back " + object + ": " + StoreErrors.explain(e) + leftover);
     }
     if (!sha256.equals(download.sha256())) {
@@ -132,8 +135,8 @@ final class Transfer {
               + " it."
               + discard(name));
     }
-    stored.add(name);
     storeTime = download.modified();
+    stored.put(name, storeTime == null ? name.time() : storeTime);
   }
 
   /** Deletes an unproven object. Returns a sentence for the message if the object stays. */

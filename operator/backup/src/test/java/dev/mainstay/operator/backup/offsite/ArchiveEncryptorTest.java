@@ -143,6 +143,8 @@ class ArchiveEncryptorTest {
   @CsvSource({
     "AGE-SECRET-KEY-1HUSHHUSH, has a private key",
     "# AGE-SECRET-KEY-1HUSHHUSH x, has a private key",
+    "AGE-SECRET-KEY-PQ-1HUSHHUSH, has a private key",
+    "age1pq1HUSHHUSH, age-keygen -pq=false -o key.txt",
     "ssh-ed25519 HUSHHUSH ann, has an ssh key",
     "HUSHHUSH, is not an age X25519 public key",
     "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8q, is not an age X25519",
@@ -182,14 +184,50 @@ class ArchiveEncryptorTest {
     "/etc/kubernetes/gone.yaml, gone.yaml is missing",
     "/etc/kubernetes/link.yaml, is a link to a file outside"
   })
-  void unreachableEncryptionConfigStopsOnlyTheKeys(String path, String cause) throws Exception {
+  void unreachableEncryptionConfigIsAFailureButTheOtherKeysAreSent(String path, String cause)
+      throws Exception {
     // Given
     Files.createSymbolicLink(node.kubernetes.resolve("link.yaml"), node.backups.resolve("restore"));
     node.apiServerHas("- --encryption-provider-config=" + path);
 
     // When, Then
     assertThat(failure()).contains(cause, "backup.keys=false");
-    assertOnlyBackupAndToolsAreSealed();
+    assertThat(NodeFixture.files(node.outbox))
+        .containsExactly(backup + ".tar.age", node.sealed("keys"), node.sealed("tools"));
+  }
+
+  @Test
+  @Tag("daemons")
+  void keysHaveTheFilesThatFlagsNameAndAListOfTheRest() throws Exception {
+    // Given
+    node.secret("recipients", node.newKey("key"));
+    node.apiServerHas(
+        """
+        - --audit-policy-file=/etc/kubernetes/audit.yaml
+        - --audit-log-path=/etc/kubernetes/audit.log
+        - --admission-control-config-file=/etc/kubernetes/admission/all.yaml
+        - --authentication-config=/srv/users.yaml
+        - --service-account-key-file=/etc/kubernetes/pki/old.pub
+        - --service-account-key-file=/etc/kubernetes/pki/sa.key
+        """);
+    for (var name : List.of("audit.yaml", "audit.log", "pki/old.pub")) {
+      NodeFixture.write(node.kubernetes.resolve(name), name);
+    }
+    NodeFixture.write(node.kubernetes.resolve("admission/all.yaml"), "- path: 'hook.yaml'\n");
+    NodeFixture.write(
+        node.kubernetes.resolve("admission/hook.yaml"),
+        "path: all.yaml\nclient-key: /etc/kubernetes/pki/apiserver.key\n");
+
+    // When
+    node.seal(NodeFixture.ORDER, backup, NOW);
+
+    // Then
+    var keys = node.unpack(node.outbox.resolve(node.sealed("keys")), "key");
+    assertThat(NodeFixture.files(keys))
+        .contains("audit.yaml", "admission/all.yaml", "admission/hook.yaml", "pki/old.pub")
+        .doesNotContain("audit.log", "pki/apiserver.key");
+    assertThat(keys.resolve("not-included.txt"))
+        .hasContent("/srv/users.yaml is outside /etc/kubernetes");
   }
 
   @Test

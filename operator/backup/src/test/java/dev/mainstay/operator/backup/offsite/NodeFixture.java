@@ -33,6 +33,8 @@ final class NodeFixture {
   final Path store;
   final Path outbox;
 
+  private String clusterInfo = "";
+
   NodeFixture(Path root) throws IOException {
     this.root = root;
     backups = root.resolve("backups");
@@ -72,13 +74,22 @@ final class NodeFixture {
     secret("secretKey", SECRET_KEY + "\n");
   }
 
+  /** Later backups name this etcd and this CA. Without it, they look like an older version's. */
+  void belongsTo(String clusterId, String ca) throws IOException {
+    var file = kubernetes.resolve("pki/ca.crt");
+    write(file, ca);
+    clusterInfo = "cluster-id=" + clusterId + "\nca-sha256=" + Digests.sha256(file) + "\n";
+  }
+
   /** Writes a backup with random content, and returns its name. */
   String backup(Instant time, int bytes) throws IOException {
-    var name = new ObjectName(Kind.BACKUP, time, "cp-1", "").stem();
+    var name = new ObjectName(Kind.BACKUP, time, "cp-1", "", "").stem();
     var content = new byte[bytes];
     new Random(bytes).nextBytes(content);
     var file = Files.write(backups.resolve(name + ".db"), content);
-    write(backups.resolve(name + ".info"), "format=1\nsha256=" + Digests.sha256(file) + "\n");
+    write(
+        backups.resolve(name + ".info"),
+        "format=1\nsha256=" + Digests.sha256(file) + "\n" + clusterInfo);
     return name;
   }
 
@@ -108,7 +119,7 @@ final class NodeFixture {
   /** Makes a key with age-keygen, and returns its public key. */
   String newKey(String name) throws Exception {
     var keygen = LabPrograms.path("age-keygen").toString();
-    run(keygen, "-o", root.resolve(name).toString());
+    run(keygen, "-pq=false", "-o", root.resolve(name).toString());
     return run(keygen, "-y", root.resolve(name).toString()).strip();
   }
 

@@ -6,6 +6,7 @@ import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -23,11 +24,11 @@ class RetentionTest {
     var stored =
         Stream.iterate(NOW, time -> time.minus(Duration.ofMinutes(15)))
             .limit(40 * 96)
-            .map(time -> new ObjectName(Kind.BACKUP, time, "cp-1", ""))
+            .map(time -> new ObjectName(Kind.BACKUP, time, "cp-1", "", ""))
             .collect(Collectors.toCollection(HashSet::new));
 
     // When
-    Retention.expired(stored, Set.of(), NOW).forEach(stored::remove);
+    expired(stored, Set.of(), NOW).forEach(stored::remove);
 
     // Then
     assertThat(stored).hasSize(97 + 29);
@@ -36,12 +37,11 @@ class RetentionTest {
   @Test
   void deletesToolsThatNoBackupNeeds() {
     // Given
-    var backup = new ObjectName(Kind.BACKUP, NOW, "cp-1", "");
+    var backup = new ObjectName(Kind.BACKUP, NOW, "cp-1", "", "");
     var stored = List.of(tools(-30), tools(-20), tools(-10), backup, tools(1), tools(2), tools(3));
 
     // When, Then
-    assertThat(Retention.expired(stored, Set.of(), NOW))
-        .containsExactly(tools(-30), tools(-20), tools(2));
+    assertThat(expired(stored, Set.of(), NOW)).containsExactly(tools(-30), tools(-20), tools(2));
   }
 
   @Test
@@ -54,7 +54,7 @@ class RetentionTest {
       var now = NOW.plus(Duration.ofHours(random.nextInt(-1000, 1000)));
 
       // When
-      var expired = Retention.expired(stored, Set.of(sent), now);
+      var expired = expired(stored, Set.of(sent), now);
 
       // Then
       var kept = stored.stream().filter(name -> !expired.contains(name)).toList();
@@ -62,8 +62,14 @@ class RetentionTest {
       for (var name : expired) {
         assertThat(mayBeDeleted(name, kept, now)).as("seed %d: %s", seed, name).isTrue();
       }
-      assertThat(Retention.expired(kept, Set.of(sent), now)).as("seed %d", seed).isEmpty();
+      assertThat(expired(kept, Set.of(sent), now)).as("seed %d", seed).isEmpty();
     }
+  }
+
+  private static List<ObjectName> expired(
+      Collection<ObjectName> stored, Set<ObjectName> inUse, Instant now) {
+    var uploads = stored.stream().distinct().collect(Collectors.toMap(n -> n, ObjectName::time));
+    return Retention.expired(uploads, inUse, now);
   }
 
   private static boolean mayBeDeleted(ObjectName name, List<ObjectName> kept, Instant now) {
@@ -78,7 +84,7 @@ class RetentionTest {
               || newer.stream().anyMatch(other -> other.truncatedTo(ChronoUnit.DAYS).equals(day)));
     }
     // A newer version stays, and for each backup a version stays that is at least as close to it.
-    var versions = kept.stream().filter(name::hasKindAndNodeOf).map(ObjectName::time).toList();
+    var versions = kept.stream().filter(name::isVersionOf).map(ObjectName::time).toList();
     return versions.stream().anyMatch(other -> !other.isBefore(time))
         && backups.stream()
             .allMatch(
@@ -90,10 +96,10 @@ class RetentionTest {
     var kind = List.of(Kind.values()).get(random.nextInt(3));
     var time = NOW.minus(Duration.ofHours(random.nextInt(1200)));
     var digest = kind == Kind.BACKUP ? "" : "%016x".formatted(random.nextLong());
-    return new ObjectName(kind, time, "cp-" + random.nextInt(3), digest);
+    return new ObjectName(kind, time, "cp-" + random.nextInt(3), "", digest);
   }
 
   private static ObjectName tools(int minutes) {
-    return new ObjectName(Kind.TOOLS, NOW.plusSeconds(60L * minutes), "cp-1", "0".repeat(16));
+    return new ObjectName(Kind.TOOLS, NOW.plusSeconds(60L * minutes), "cp-1", "", "0".repeat(16));
   }
 }

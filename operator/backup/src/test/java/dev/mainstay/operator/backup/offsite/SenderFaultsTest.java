@@ -39,6 +39,7 @@ class SenderFaultsTest {
   void startStore(@TempDir Path folder) throws Exception {
     store = new FakeStore();
     store.objects.put(EXPIRED, new byte[1]);
+    store.objects.put(EXPIRED.replace("T00", "T01"), new byte[1]); // the copy of that day
     node = new NodeFixture(folder);
     node.useStore(store.endpoint(), "backups");
     backup = node.sealNewBackup(Instant.now(), 100_000);
@@ -183,7 +184,7 @@ class SenderFaultsTest {
     // Then
     assertThat(result.backup()).isEqualTo(backup);
     assertThat(result.failure().message()).contains("old backups are not deleted");
-    assertThat(store.objects).containsKey(EXPIRED).hasSize(4);
+    assertThat(store.objects).containsKey(EXPIRED).hasSize(5);
   }
 
   @Test

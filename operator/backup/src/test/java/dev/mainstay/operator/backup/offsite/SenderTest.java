@@ -11,12 +11,14 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -143,10 +145,12 @@ class SenderTest {
     var expired = oldBackup(31);
     var others =
         List.of(oldBackup(20), "notes.txt", "etcd-20200230T000000Z-a.tar.age", "sub/" + expired);
+    for (int days = 31; days > 0; days--) {
+      NodeFixture.write(objects.resolve(oldBackup(days)), "old");
+    }
     for (var name : others) {
       NodeFixture.write(objects.resolve(name), "old");
     }
-    NodeFixture.write(objects.resolve(expired), "old");
     var otherTopology = objects.resolveSibling("main2").resolve(expired);
     NodeFixture.write(otherTopology, "old");
     var backup = node.sealNewBackup(now, 100);
@@ -158,6 +162,60 @@ class SenderTest {
     assertStored(result, backup);
     assertThat(NodeFixture.files(objects)).containsAll(others).doesNotContain(expired);
     assertThat(otherTopology).exists();
+  }
+
+  @Test
+  void firstBackupAfterALongPauseDeletesNoDailyCopy() throws Exception {
+    // Given
+    var old = List.of(oldBackup(42), oldBackup(41), oldBackup(40));
+    for (var name : old) {
+      NodeFixture.write(objects.resolve(name), "old");
+    }
+    var backup = node.sealNewBackup(now, 100);
+
+    // When
+    assertStored(node.send(), backup);
+
+    // Then
+    assertThat(NodeFixture.files(objects)).containsAll(old);
+  }
+
+  /** A restore changes only etcd's id, and kubeadm init at the same address only the CA. */
+  @ParameterizedTest
+  @CsvSource({"bbbbbbbbbbbbbbbb, first CA", "aaaaaaaaaaaaaaaa, second CA"})
+  void secondClusterReplacesNothingOfTheFirst(String id, String ca) throws Exception {
+    // Given
+    var day = now.minus(Duration.ofDays(3)).truncatedTo(ChronoUnit.DAYS);
+    node.belongsTo("a".repeat(16), "first CA");
+    var first = node.sealNewBackup(day, 100);
+    assertStored(node.send(), first);
+    var before = NodeFixture.files(objects);
+    node.belongsTo(id, ca);
+
+    // When
+    var second = node.sealNewBackup(day.plusSeconds(60), 100);
+    assertStored(node.send(), second);
+
+    // Then
+    assertThat(NodeFixture.files(objects)).containsAll(before).hasSize(6);
+  }
+
+  @Test
+  void proxyCarriesTheConnection() throws Exception {
+    // Given
+    useTls("127.0.0.1");
+    node.secret("ca.crt", Files.readString(folder.resolve("tls/tls.crt")));
+    var store = URI.create(server.endpoint);
+    try (var proxy = new TunnelProxy(store.getPort())) {
+      node.secret("proxy", proxy.url());
+      var backup = node.sealNewBackup(now, 100_000);
+
+      // When
+      assertStored(node.send(), backup);
+
+      // Then
+      assertThat(proxy.requests).containsOnly("CONNECT " + store.getAuthority() + " HTTP/1.1");
+    }
   }
 
   @ParameterizedTest
@@ -220,7 +278,7 @@ class SenderTest {
   }
 
   private String oldBackup(int days) {
-    return new ObjectName(Kind.BACKUP, now.minus(Duration.ofDays(days)), "cp-2", "").file();
+    return new ObjectName(Kind.BACKUP, now.minus(Duration.ofDays(days)), "cp-2", "", "").file();
   }
 
   static void assertStored(SendResult result, String backup) {
