@@ -14,6 +14,11 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   env:
   - {name: FROM, value: /state/recovery.txt}
   - {name: TO, value: /host/mainstay}
+  - {name: SCRIPT, value: /app/backup/restore}
+  {{- $backup := .Values.backup | default dict }}
+  {{- if and $backup.enabled $backup.hostPath (ne (toString $backup.hostPath) "/var/lib/mainstay/etcd") }}
+  - {name: BACKUPS, value: {{ $backup.hostPath | replace "$" "$$" | quote }}}
+  {{- end }}
   - {name: REPORT, value: /report/problem}
   - {name: INTERVAL, value: "10"}
   # Root runs the commands in the file, so its folder is root's alone. The owner needs no capability.

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class EtcdRecoveryE2E {
   private static final String PLAN = "/etcd/status/recoveryPlan";
   private static final String FILE = "/var/lib/mainstay/recovery.txt";
+  private static final String SCRIPT = "/var/lib/mainstay/etcd/restore";
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private Mainstay mainstay;
@@ -32,18 +33,27 @@ class EtcdRecoveryE2E {
   private LabNode survivor;
 
   @BeforeEach
-  void hostsWithoutEtcdsTools() {
+  void hostsWithoutEtcdsToolsAndCrictl() {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
     survivor = cluster.others(mainstay.etcdLeader()).getFirst();
-    cluster.nodes().forEach(node -> run(node, "mv /usr/local/bin/etcd[cu]tl /root/"));
+    for (LabNode node : cluster.nodes()) {
+      Waiting.until(
+          node.name() + " has the script",
+          LONG,
+          LOOK,
+          () -> cluster.exec(node, "test", "-x", SCRIPT).exitCode() == 0);
+    }
+    cluster.nodes().forEach(node -> run(node, "mv /usr/local/bin/{etcd[cu]tl,crictl} /root/"));
   }
 
   @AfterEach
   void healthyAgain() {
     for (LabNode node : cluster.nodes()) {
       cluster.faults().startNode(node);
-      run(node, "mv /root/etcd[cu]tl /usr/local/bin/");
+      run(
+          node,
+          "mv /root/{etcd[cu]tl,crictl} /usr/local/bin/; chmod 755 /var/lib/mainstay; rm -rf /etc/kubernetes/mainstay");
     }
     SharedCluster.awaitAllMembers(mainstay);
   }
@@ -59,12 +69,15 @@ class EtcdRecoveryE2E {
     cluster.faults().startNode(survivor);
     awaitEtcdContainer();
     String file = run(survivor, "cat " + FILE);
+    assertThat(run(survivor, SCRIPT)).containsSubsequence("loses nothing", "this member's data");
 
     // When
     ExecResult pasted = paste(survivor, file);
 
     // Then
-    assertThat(pasted.stdout()).as(pasted.toString()).contains("started", survivor.name());
+    assertThat(pasted.stdout())
+        .as(pasted.toString())
+        .contains("Restored the data of " + survivor.name());
     awaitWrite("after-power-loss");
     run(survivor, "kubectl get configmap before-power-loss");
     mainstay.replicas().awaitStatus(survivor, "one voter", LONG, p -> voters(p) == 1);
@@ -79,7 +92,8 @@ class EtcdRecoveryE2E {
   /** The survivor restarts, so its etcd serves no client. The plan is read anew for each step. */
   @Test
   void planRestoresQuorumAndStaysTheSameMeanwhile() {
-    // Given
+    // Given: the script cannot be installed on the survivor
+    run(survivor, "chmod g+w /var/lib/mainstay; rm " + SCRIPT);
     cluster.others(survivor).forEach(cluster.faults()::killNode);
     JsonNode plan = plan();
     assertThat(plan.path("member").asText()).isEqualTo(survivor.name());
@@ -96,7 +110,7 @@ class EtcdRecoveryE2E {
         };
 
     // When
-    for (String action : List.of("stop etcd and", "make a cluster of one", "start with the copy")) {
+    for (String action : List.of("make sure that it has the script", "make a cluster of one")) {
       follow(steps, survivor, "as root, " + action);
     }
 
@@ -113,7 +127,7 @@ class EtcdRecoveryE2E {
     cluster.nodes().forEach(cluster.faults()::killNode);
     two.forEach(cluster.faults()::startNode);
     awaitWrite("with-two-nodes");
-    assertThat(paste(survivor, file).stderr()).contains(two.getLast().address() + " answers");
+    assertThat(paste(survivor, file).stderr()).contains("etcd has a quorum here");
     awaitWrite("after-refusal");
     two.forEach(cluster.faults()::killNode);
   }
@@ -125,7 +139,6 @@ class EtcdRecoveryE2E {
       follow(steps, node, "On each other node that runs");
       cluster.faults().restoreNetwork(node);
       follow(steps, node, "Bring back the other nodes");
-      follow(steps, survivor, "add " + node.name() + " as a learner");
     }
     mainstay.awaitSettled(3, 1, LONG);
     assertThat(mainstay.etcd().at("/status/members").findValuesAsText("name"))
@@ -201,11 +214,11 @@ class EtcdRecoveryE2E {
         "etcd runs on " + survivor.name(),
         LONG,
         LOOK,
-        () -> !run(survivor, "crictl ps -q --name '^etcd$'").isBlank());
+        () -> !run(survivor, "/root/crictl ps -q --name '^etcd$'").isBlank());
   }
 
   private void restart(String container) {
-    run(survivor, "crictl stop $(crictl ps -q --name '^" + container + "$')");
+    run(survivor, "/root/crictl stop $(/root/crictl ps -q --name '^" + container + "$')");
   }
 
   private String run(LabNode node, String command) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeepRecoveryFileTest {
   @TempDir Path state;
   @TempDir Path host;
+  @TempDir Path image;
   private Path from;
   private Path copy;
   private Process script;
@@ -36,6 +37,10 @@ class KeepRecoveryFileTest {
         .environment()
         .putAll(Map.of("FROM", from.toString(), "TO", host.toString(), "INTERVAL", "0.05"));
     builder.environment().put("REPORT", state.resolve("problem").toString());
+    builder
+        .environment()
+        .put("SCRIPT", Files.writeString(image.resolve("restore"), "shipped").toString());
+    builder.environment().put("BACKUPS", "/mnt/backups");
     script = builder.start();
   }
 
@@ -56,6 +61,7 @@ class KeepRecoveryFileTest {
     assertThat(Files.getLastModifiedTime(copy)).isEqualTo(written);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
         .isEqualTo("rw-r--r--");
+    assertThat(host.resolve("etcd")).doesNotExist();
   }
 
   @Test
@@ -63,6 +69,34 @@ class KeepRecoveryFileTest {
     assertStays("old");
     Files.writeString(from, "");
     assertStays("old");
+  }
+
+  @Test
+  void scriptOfTheImageIsKeptWhereTheStepsCallIt() throws IOException {
+    // When
+    Files.writeString(from, "run /var/lib/mainstay/etcd/restore");
+
+    // Then
+    Path restore = host.resolve("etcd/restore");
+    await().untilAsserted(() -> assertThat(restore).hasContent("shipped").isExecutable());
+    assertThat(host.resolve("etcd/backups.path")).hasContent("/mnt/backups");
+    Files.writeString(restore, "older");
+    await().untilAsserted(() -> assertThat(restore).hasContent("shipped"));
+  }
+
+  @Test
+  void scriptStaysOutOfAFolderThatOthersCanWrite() throws IOException {
+    // Given
+    Path folder = Files.createDirectory(host.resolve("etcd"));
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwx---"));
+
+    // When
+    Files.writeString(from, "run /var/lib/mainstay/etcd/restore");
+
+    // Then
+    await()
+        .untilAsserted(() -> assertThat(state.resolve("problem")).content().contains("root alone"));
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

@@ -50,6 +50,21 @@ class ShellScriptsIT {
     assertThat(result.exitCode()).as(script + result.stdout()).isZero();
   }
 
+  /** Its sources share their variables, so they are checked as the one file that is shipped. */
+  @Test
+  void restoreScriptHasNoMistake() throws IOException {
+    var script = new StringBuilder();
+    try (Stream<Path> files = Files.walk(ROOT.resolve("operator/protocol/src/main/resources"))) {
+      for (Path file : files.filter(f -> f.toString().endsWith(".sh")).sorted().toList()) {
+        script.append(Files.readString(file));
+      }
+    }
+
+    ExecResult result = Checks.shellcheck(script.toString());
+
+    assertThat(result.exitCode()).as(result.stdout()).isZero();
+  }
+
   @Test
   void mistakeIsFound() {
     assertThat(Checks.shellcheck("#!/bin/sh\nrm $1\n").stdout()).contains("SC2086");

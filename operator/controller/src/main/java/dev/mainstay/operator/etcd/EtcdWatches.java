@@ -214,7 +214,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       Optional<Running> oldest =
           running.values().stream().filter(r -> r.watch.targets().stacked()).findFirst();
       if (oldest.filter(this::equals).isPresent()) {
-        RecoveryFile.of(observer, targets, seen.view(), next, watch.backup())
+        RecoveryFile.of(observer, targets, seen.view(), next, pagePort, watch.backup())
             .ifPresent(memory::offer);
       }
     }

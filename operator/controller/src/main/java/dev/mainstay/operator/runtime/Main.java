@@ -28,6 +28,7 @@ import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.cluster.Agents;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.restore.RestoreScript;
 import dev.mainstay.operator.token.TokenSecret;
 import dev.mainstay.operator.web.HtmlPage;
 import io.fabric8.kubernetes.client.Config;
@@ -305,6 +306,7 @@ public final class Main {
             })
         .text(MetricsPort.PATH, etcdMetrics::excerpt)
         .text(RecoveryFileProblems.PATH, recoveryFileProblem)
+        .text(RestoreScript.PAGE, RestoreScript::text)
         .json("/observations", reports::observations)
         .report(
             "/status",

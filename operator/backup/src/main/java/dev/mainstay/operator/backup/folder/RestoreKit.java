@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.folder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.restore.RestoreScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.util.List;
 
 /** Puts everything that a restore needs beside the backups. Equal files are not written again. */
 public final class RestoreKit {
-  private static final String SCRIPT = "/dev/mainstay/operator/backup/restore.sh";
-
   static final List<String> FILES =
       List.of("restore", "cluster.info", "bin/etcdctl", "bin/etcdutl");
 
@@ -42,7 +41,8 @@ public final class RestoreKit {
     }
     DurableFiles.write(
         folder.resolve("cluster.info"), clusterInfo(order).getBytes(UTF_8), DurableFiles.PRIVATE);
-    DurableFiles.write(folder.resolve("restore"), script(), DurableFiles.EXECUTABLE);
+    DurableFiles.write(
+        folder.resolve("restore"), RestoreScript.text().getBytes(UTF_8), DurableFiles.EXECUTABLE);
   }
 
   private static String clusterInfo(BackupOrder order) {
@@ -53,14 +53,5 @@ public final class RestoreKit {
         "stacked=" + order.stacked(),
         "members=" + SafeText.members(order.members()),
         "");
-  }
-
-  private static byte[] script() throws IOException {
-    try (var script = RestoreKit.class.getResourceAsStream(SCRIPT)) {
-      if (script == null) {
-        throw new IOException("the image lacks the resource " + SCRIPT);
-      }
-      return script.readAllBytes();
-    }
   }
 }

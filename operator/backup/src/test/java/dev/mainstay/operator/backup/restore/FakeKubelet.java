@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +29,8 @@ import javax.net.ssl.SSLContext;
 final class FakeKubelet {
   /** The folder in which etcd's container sees the data. */
   static final String MOUNT = "/var/lib/etcd-in-container";
+
+  private static final String TOOLS = "mainstay-tools";
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final Map<String, Process> processes = new HashMap<>();
@@ -61,8 +64,12 @@ final class FakeKubelet {
   }
 
   private synchronized void reconcile() {
+    if (Files.exists(node.kubeletStopped())) {
+      return;
+    }
     try {
-      start("etcd", List.of(etcd));
+      start("etcd", List.of(Files.exists(node.image()) ? node.image() + "/etcd" : etcd));
+      reconcileTools();
       if (!runs("kube-apiserver")) {
         closeListeners();
       }
@@ -72,6 +79,15 @@ final class FakeKubelet {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Unlike the others, this pod ends with its manifest. */
+  private void reconcileTools() throws IOException {
+    if (Files.exists(node.manifest(TOOLS))) {
+      start(TOOLS, List.of("env", "--chdir=" + node.data().resolve(TOOLS), etcd));
+    } else if (runs(TOOLS)) {
+      Objects.requireNonNull(processes.get(TOOLS)).destroyForcibly();
     }
   }
 

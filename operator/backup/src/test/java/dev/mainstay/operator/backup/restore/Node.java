@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.Scripts;
+import dev.mainstay.operator.protocol.restore.RestoreScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ record Node(String name, String address, Path root) {
           - --peer-key-file=PKI/healthcheck-client.key
           - --peer-trusted-ca-file=PKI/ca.crt
           - --trusted-ca-file=PKI/ca.crt
+          image: registry.example:5000/etcd:own
           volumeMounts:
           - mountPath: MOUNT
             name: etcd-data
@@ -86,6 +88,25 @@ record Node(String name, String address, Path root) {
     return root.resolve("backups");
   }
 
+  /** The kubelet does nothing while this file exists. */
+  Path kubeletStopped() {
+    return root.resolve("kubelet.stopped");
+  }
+
+  /** The programs of the image in etcd's manifest. Without this folder, they are the lab's. */
+  Path image() {
+    return root.resolve("image");
+  }
+
+  /** Leaves only what the sidecar installs: the script, and the members in the recovery file. */
+  void withoutBackups(String members) throws IOException {
+    for (var file : List.of("bin/etcdctl", "bin/etcdutl", "cluster.info")) {
+      Files.delete(backups().resolve(file));
+    }
+    Files.writeString(
+        root.resolve("recovery.txt"), members.replaceAll("(\\S+)=(\\S+) ?", "#   $1  $2\n"));
+  }
+
   String peerUrl() {
     return url(PEER_PORT);
   }
@@ -118,12 +139,14 @@ record Node(String name, String address, Path root) {
     for (var tool : List.of("etcdctl", "etcdutl")) {
       Scripts.write(bin.resolve(tool), "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
     }
-    try (var script = Node.class.getResourceAsStream("/dev/mainstay/operator/backup/restore.sh")) {
-      Files.copy(script, backups().resolve("restore"));
-    }
+    Files.writeString(backups().resolve("restore"), RestoreScript.text());
     Files.writeString(
         backups().resolve("cluster.info"), "format=1\nstacked=true\nmembers=" + members + "\n");
     shim("mv", MV);
+    shim(
+        "systemctl",
+        "#!/bin/sh\ncase $1 in stop) touch '%1$s' ;; start) rm -f '%1$s' ;; esac\n"
+            .formatted(kubeletStopped()));
     // The fake kubelet is fast, so the script need not wait three seconds for it.
     shim("sleep", "#!/bin/sh\nPATH=${PATH#*:} exec sleep 0.15\n");
   }
@@ -134,24 +157,30 @@ record Node(String name, String address, Path root) {
   }
 
   Result restore(String... arguments) throws Exception {
-    return run("", "never", arguments);
+    return run("", Map.of(), arguments);
   }
 
   Result restoreAnswering(String answer, String... arguments) throws Exception {
-    return run(answer + "\n", "never", arguments);
+    return run(answer + "\n", Map.of(), arguments);
   }
 
   void restoreKilledAt(String point, String... arguments) throws Exception {
-    run("", point, arguments).killed();
+    run("", Map.of("KILL_AT", point), arguments).killed();
   }
 
-  private Result run(String input, String killAt, String... arguments) throws Exception {
+  Result restoreWith(Map<String, String> variables, String... arguments) throws Exception {
+    return run("", variables, arguments);
+  }
+
+  private Result run(String input, Map<String, String> variables, String... arguments)
+      throws Exception {
     var builder = new ProcessBuilder("bash", backups().resolve("restore").toString());
     builder.command().addAll(List.of(arguments));
     var environment = builder.environment();
     environment.put("PATH", root.resolve("shims") + ":" + System.getenv("PATH"));
     environment.put("KUBERNETES_DIR", kubernetes().toString());
-    environment.put("KILL_AT", killAt);
+    environment.put("RECOVERY_FILE", root.resolve("recovery.txt").toString());
+    environment.putAll(variables);
     environment.put("MV_CALLS", Files.writeString(root.resolve("mv-calls"), "").toString());
     // etcdctl would refuse every call if the script left this variable set.
     environment.put("ETCDCTL_ENDPOINTS", url(1));
@@ -169,7 +198,7 @@ record Node(String name, String address, Path root) {
 
   Result etcdctlOnce(String... arguments) throws Exception {
     var pki = kubernetes().resolve("pki/etcd");
-    var command = new ArrayList<>(List.of(backups().resolve("bin/etcdctl").toString()));
+    var command = new ArrayList<>(List.of(LabPrograms.path("etcdctl").toString()));
     command.add("--endpoints=" + url(CLIENT_PORT));
     command.add("--cacert=" + pki.resolve("ca.crt"));
     command.add("--cert=" + pki.resolve("healthcheck-client.crt"));

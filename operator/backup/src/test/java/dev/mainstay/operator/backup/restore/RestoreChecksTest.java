@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,8 @@ class RestoreChecksTest {
     node = cluster.node(1);
     db = node.backups().resolve(Cluster.BACKUP + ".db");
     info = node.backups().resolve(Cluster.BACKUP + ".info");
+    // The stored time must not be ahead of this machine's clock.
+    Files.writeString(info, "time=2020-01-01T00:00:00Z\n", APPEND);
   }
 
   @Test
@@ -168,6 +171,21 @@ class RestoreChecksTest {
       holder.getOutputStream().close();
       holder.waitFor();
     }
+  }
+
+  @Test
+  void refusesACopyOfAManifest() throws Exception {
+    for (var pod : List.of("etcd", "kube-apiserver")) {
+      // Given
+      var copy = Files.copy(node.manifest(pod), Path.of(node.manifest(pod) + ".orig"));
+
+      // When, then
+      for (var command : List.of("stop", "now --yes", "rebuild --yes", "rejoin cp-2")) {
+        assertRefused("again from " + copy, command.split(" ", -1));
+      }
+      Files.move(copy, copy.resolveSibling("." + pod));
+    }
+    node.restore("stop").succeeded();
   }
 
   @Test

@@ -155,6 +155,52 @@ class RestoreTest {
     }
   }
 
+  /** The printed plan of earlier versions stops the kubelet and moves the manifests. */
+  @Test
+  void backupIsRestoredAfterTheFirstStepsOfTheOldPlan() throws Exception {
+    try (var cluster = Cluster.of(folder, 2)) {
+      // Given
+      cluster.startWithBackup();
+      for (var node : cluster.nodes()) {
+        Files.createFile(node.kubeletStopped());
+        var parked = Files.createDirectory(node.kubernetes().resolve("mainstay-stopped"));
+        Files.writeString(parked.resolve("data"), node.data() + "\n");
+        for (var pod : List.of("etcd", "kube-apiserver")) {
+          Files.move(node.manifest(pod), parked.resolve(pod + ".yaml"));
+        }
+        cluster.kubelet(node).crash(() -> {});
+      }
+
+      // When
+      cluster.node(1).restore("now", "--yes").succeeded();
+      cluster.node(2).restore("rejoin", "cp-1").succeeded();
+
+      // Then
+      assertThat(cluster.node(2).get("/state")).isEqualTo("backed up");
+    }
+  }
+
+  @Test
+  void backupInAnotherFolderIsRestoredAlsoAfterAnInterruption() throws Exception {
+    try (var cluster = Cluster.of(folder, 1)) {
+      // Given
+      cluster.startWithBackup();
+      var node = cluster.node(1);
+      var kept = Files.createDirectory(node.root().resolve("kept (old)"));
+      for (var end : List.of(".db", ".info")) {
+        Files.move(
+            node.backups().resolve(Cluster.BACKUP + end), kept.resolve(Cluster.BACKUP + end));
+      }
+
+      // When
+      node.restoreKilledAt("after 4", "now", "--yes", "kept (old)/" + Cluster.BACKUP + ".db");
+      node.restore("now", "--yes").succeeded();
+
+      // Then
+      assertThat(node.get("/state")).isEqualTo("backed up");
+    }
+  }
+
   private static boolean hasIpv6() throws Exception {
     return NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null;
   }

@@ -25,6 +25,13 @@ final class Etcdctl {
   private static final String RKE2_CRICTL =
       "/var/lib/rancher/rke2/bin/crictl --config /var/lib/rancher/rke2/agent/etc/crictl.yaml";
 
+  /**
+   * kubeadm's packages no longer bring crictl. The script {@code restore} runs etcdctl without it.
+   */
+  private static final String ON_KUBEADM_NODE =
+      "$(if command -v crictl >/dev/null; then echo %s; else %s; fi) "
+          .formatted(inContainer("crictl").strip(), Shell.FIND_RESTORE);
+
   private Etcdctl() {}
 
   /** Reaches one member from wherever kubectl works; with k3s, from any server. */
@@ -44,8 +51,7 @@ final class Etcdctl {
   /** Reaches a stacked member on its own node, as root and without the API. */
   static Optional<String> onNode(EtcdTargets targets, Finding member) {
     return switch (targets.layout()) {
-      case KUBEADM ->
-          Optional.of(inContainer("crictl") + local(targets, member, Shell.KUBEADM_TLS));
+      case KUBEADM -> Optional.of(ON_KUBEADM_NODE + local(targets, member, Shell.KUBEADM_TLS));
       case RKE2 -> Optional.of(inContainer(RKE2_CRICTL) + local(targets, member, RKE2_TLS));
       case K3S -> Optional.of(local(targets, member, K3S_TLS));
       case OTHER -> Optional.empty();

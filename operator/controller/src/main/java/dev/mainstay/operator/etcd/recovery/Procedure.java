@@ -1,7 +1,9 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.status.Layout;
 import java.util.List;
+import java.util.Optional;
 
 /** The steps that make a new cluster out of one member's data, for the plan and for the file. */
 final class Procedure {
@@ -23,7 +25,7 @@ final class Procedure {
 
   private Procedure() {}
 
-  static List<Step> of(EtcdTargets targets, Roster roster, Peer survivor) {
+  static List<Step> of(EtcdTargets targets, Roster roster, Peer survivor, int pagePort) {
     List<Peer> others = roster.others(survivor);
     if (others.isEmpty()) {
       return by(
@@ -37,7 +39,7 @@ final class Procedure {
       return ExternalRecovery.steps(survivor, others);
     }
     return switch (targets.layout()) {
-      case KUBEADM -> KubeadmRecovery.steps(targets, survivor, others);
+      case KUBEADM -> KubeadmRecovery.steps(survivor, others, pagePort);
       case K3S -> RancherRecovery.K3S.steps(survivor, others);
       case RKE2 -> RancherRecovery.RKE2.steps(survivor, others);
       case OTHER ->
@@ -47,6 +49,13 @@ final class Procedure {
                   + survivor.title()
                   + " as your distribution describes it, and add the others with empty data.");
     };
+  }
+
+  /** Names the script {@code restore}, where it works. */
+  static Optional<String> advice(EtcdTargets targets) {
+    return targets.stacked() && targets.layout() == Layout.KUBEADM
+        ? Optional.of(KubeadmRecovery.ADVICE)
+        : Optional.empty();
   }
 
   private static List<Step> by(String advice) {

@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text that a node keeps on its disk for the day when it boots alone. It is for people, and no
- * program parses it. All but the commands is a comment, so pasting it runs no prose.
+ * The text that a node keeps on its disk for the day when it boots alone. It is for people, but the
+ * script {@code restore} reads the lines of the members. All but the commands is a comment, so
+ * pasting it runs no prose.
  *
  * @param body everything after the date
  */
@@ -38,6 +39,7 @@ public record RecoveryFile(Instant date, String body) {
       EtcdTargets targets,
       TopologyView view,
       Recovery recovery,
+      int pagePort,
       @Nullable BackupStatus backups) {
     Instant now = view.time();
     Roster roster = recovery.roster();
@@ -57,6 +59,7 @@ public record RecoveryFile(Instant date, String body) {
             + " of its "
             + roster.voters()
             + " voters run, and no other step is needed.");
+    Procedure.advice(targets).ifPresent(text -> comment(body, text));
     NewestBackup.forFile(backups).ifPresent(text -> comment(body, text));
     comment(body, "The members of cluster " + Member.hex(roster.clusterId()) + ":");
     for (Peer peer : roster.peers()) {
@@ -67,7 +70,7 @@ public record RecoveryFile(Instant date, String body) {
     if (own.isEmpty() || own.get().corrupt()) {
       comment(body, "This node has no intact data of etcd. Read this file on another node.");
     } else {
-      steps(body, own.get(), Procedure.of(targets, roster, own.get()), now);
+      steps(body, own.get(), Procedure.of(targets, roster, own.get(), pagePort), now);
     }
     return Optional.of(new RecoveryFile(now, body.toString()));
   }

@@ -64,7 +64,7 @@ final class RecoveryPlanner {
     Optional<Peer> source = targets.stacked() ? named : named.or(() -> usable.stream().max(NEWEST));
     steps.add(choice(targets, view, roster, source));
     backup.map(Step::of).ifPresent(steps::add);
-    source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer)));
+    source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer, pagePort)));
     return new RecoveryPlan(
         named.map(p -> Member.hex(p.member().id())).orElse(null),
         named.map(p -> Excerpt.cut(p.title(), 253)).orElse(null),
@@ -128,6 +128,7 @@ final class RecoveryPlanner {
           .append(RecoveryFile.PATH)
           .append("; follow those of exactly one node.");
     }
+    Procedure.advice(targets).ifPresent(advice -> text.append(' ').append(advice));
     return Step.of(
         text + " If no data is left or a backup is newer, restore that: " + Procedure.GUIDE);
   }

@@ -17,6 +17,16 @@ public final class Shell {
   /** The keys of the Secret as files in the current folder. */
   public static final String SECRET_TLS = " --cacert=ca.crt --cert=tls.crt --key=tls.key";
 
+  /** The folder for a script {@code restore} that was fetched from the status page. */
+  static final String FETCHED = "/etc/kubernetes/mainstay";
+
+  /** Prints the path of that script, or nothing. It skips what others than root could exchange. */
+  public static final String FIND_RESTORE =
+      "find -L "
+          + FETCHED
+          + " /var/lib/mainstay -maxdepth 2 \\( ! -user root -o -perm /022 \\) -prune"
+          + " -o -regex '.*/mainstay/\\(etcd/\\)?restore' -print -quit 2>/dev/null || true";
+
   private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9@%_+=:,./-]+");
 
   private Shell() {}

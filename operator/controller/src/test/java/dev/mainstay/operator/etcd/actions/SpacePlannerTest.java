@@ -120,7 +120,7 @@ class SpacePlannerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "KUBEADM, as root,        e() { crictl exec,                     /etc/kubernetes/pki/etcd/ca.crt",
+    "KUBEADM, as root,        e() { $(if command -v crictl,           /etc/kubernetes/pki/etcd/ca.crt",
     "RKE2,    as root,        e() { /var/lib/rancher/rke2/bin/crictl, rke2/server/tls/etcd/server-client.crt",
     "K3S,     has no etcdctl, e() { etcdctl,                         k3s/server/tls/etcd/client.crt"
   })
@@ -136,6 +136,36 @@ class SpacePlannerTest {
     assertThat(commands())
         .hasSize(6)
         .allSatisfy(c -> assertThat(c).startsWith(start).contains(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"crictl, exec ps", "mainstay/etcd/restore, etcdctl --endpoints="})
+  void kubeadmNeedsCrictlOrTheScript(String program, String start, @TempDir Path folder)
+      throws IOException {
+    // Given
+    cluster.layout = Layout.KUBEADM;
+    fill();
+    var mode = PosixFilePermissions.fromString("rwx------");
+    Files.createDirectories(
+        folder.resolve("mainstay/etcd"), PosixFilePermissions.asFileAttribute(mode));
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve(program), "#!/bin/sh\necho \"$@\"\n"), mode);
+    String defragment =
+        commands()
+            .get(1)
+            .replaceAll("/(var/lib|etc/kubernetes)/mainstay", folder + "/mainstay")
+            .replace("-user root", "-user " + Files.getOwner(folder).getName());
+
+    // When
+    Process shell =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "find() { command -p find \"$@\"; }; PATH=" + folder + "; " + defragment)
+            .start();
+
+    // Then
+    assertThat(shell.inputReader().readAllAsString()).startsWith(start).contains(" defrag");
   }
 
   @Test

@@ -1,9 +1,12 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.mainstay.operator.protocol.restore.RestoreScript;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,24 +24,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Pastes the whole file of cp-1 into bash. The node is a folder with a stand-in for crictl, and the
- * members have loopback addresses.
+ * Pastes the whole file of cp-1 into bash. The node is a folder with the real script and stand-ins
+ * for etcd's tools, and the members have loopback addresses.
  */
 @EnabledOnOs(OS.LINUX)
 class KubeadmRecoveryTest {
   private static final int PEER_PORT = 23801;
 
-  /** etcd has a quorum as soon as it runs with the restored data. */
-  private static final String CRICTL =
+  private static final int CLIENT_PORT = 23791;
+  private static final String SCRIPT = "lib/mainstay/etcd/restore";
+
+  /** etcd has a quorum wherever its client port is open. */
+  private static final String ETCDCTL =
       """
       #!/bin/bash
+      member() { printf 'ID : %s\\nName : cp-%s\\nPeerURL : %s\\nIsLearner : false\\n' $1 $1 "$2"; }
       case "$*" in
-        *'--state exited'*)
-          data=$(sed -n 's/.*hostPath: {path: "\\(.*\\)"}.*/\\1/p' manifests/mainstay-restore-*.yaml)
-          mkdir -p "$data/restoring/member" && touch "$data/restoring/member/new" && echo restore ;;
-        inspect*) echo '"exitCode":' "$(cat exit-code)" ;;
-        exec*) grep -qF "$(cat loopback)" <<<"$*" && [ -e manifests/etcd.yaml ] && find . -name new | grep -q . ;;
+        *--help) echo --bump-revision ;;
+        'snapshot restore'*) mkdir -p "$6/member" && touch "$6/member/new" && exit "$(cat exit-code)" ;;
+        *'member add'*) url=${!#}; member 3 "${url#*=}" >added ;;
+        *'-w fields') member 1 https://127.0.36.1:23801; [ ! -e added ] || cat added ;;
       esac
+      """;
+
+  /** Stands for the status page and the API server. */
+  private static final String CURL =
+      """
+      #!/bin/sh
+      case "$*" in *:9430/restore) cp ../page download ;; *) echo 200 ;; esac
       """;
 
   @TempDir Path node;
@@ -50,13 +63,19 @@ class KubeadmRecoveryTest {
       machine.host = "127.0.36." + machine.id;
       machine.peerPort = PEER_PORT;
     }
-    for (String tool : List.of("crictl", "systemctl", "sync", "sleep")) {
-      Path file = write("bin/" + tool, tool.equals("crictl") ? CRICTL : "#!/bin/sh\n");
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    for (String tool : List.of("systemctl", "sync", "sleep")) {
+      write("bin/" + tool, "#!/bin/sh\n");
     }
+    for (String file : List.of("ca.crt", "healthcheck-client.crt", "healthcheck-client.key")) {
+      write("pki/etcd/" + file, "");
+    }
+    write("bin/curl", CURL);
+    write("lib/mainstay/etcd/bin/etcdctl", ETCDCTL);
+    write(SCRIPT, RestoreScript.text());
     write("exit-code", "0");
-    write("loopback", "https://127.0.0.1:2379");
-    write("manifests/kube-apiserver.yaml", "");
+    write(
+        "manifests/kube-apiserver.yaml",
+        "    - --advertise-address=127.0.36.1\n    - --secure-port=16443\n");
     write("disk/member/snap/db", "old");
     manifest(1, "/var/lib/etcd", "/var/lib/etcd", "disk");
   }
@@ -78,7 +97,7 @@ class KubeadmRecoveryTest {
 
     // Then
     assertThat(node.resolve(data + "/member/new")).as(said).exists();
-    assertThat(files(data)).anyMatch(f -> f.matches("member\\.lost-\\d+/snap/db"));
+    assertThat(files(data)).anyMatch(f -> f.matches("member\\.before-\\w+/snap/db"));
     assertThat(files("manifests")).containsExactly("etcd.yaml", "kube-apiserver.yaml");
   }
 
@@ -89,17 +108,15 @@ class KubeadmRecoveryTest {
   @ValueSource(ints = {PEER_PORT, 10250})
   void nothingChangesWhileAnotherNodeAnswers(int port) throws Exception {
     try (var _ = listen(3, port)) {
-      assertRefused("127.0.36.3 answers");
+      assertRefused("still answers: cp-3 at 127.0.36.3:" + port);
     }
   }
 
   @Test
   void nothingChangesWhileEtcdHasAQuorum() throws Exception {
-    // Given
-    write("disk/member/new", "");
-
-    // When, Then
-    assertRefused("etcd has a quorum here");
+    try (var _ = listen(1, CLIENT_PORT)) {
+      assertRefused("etcd has a quorum here");
+    }
   }
 
   @Test
@@ -108,7 +125,7 @@ class KubeadmRecoveryTest {
     manifest(9, "/var/lib/etcd", "/var/lib/etcd", "disk");
 
     // When, Then
-    assertRefused("this step is for cp-1");
+    assertRefused("is not among the members");
   }
 
   @Test
@@ -117,7 +134,7 @@ class KubeadmRecoveryTest {
     write("exit-code", "1");
 
     // When, Then
-    assertThat(paste()).contains("the restore failed", "the step before has not succeeded");
+    assertThat(paste()).contains("etcdctl failed", "The data is unchanged");
     assertThat(node.resolve("disk/member/snap/db")).hasContent("old");
     assertThat(files("manifests")).isEmpty();
   }
@@ -137,18 +154,21 @@ class KubeadmRecoveryTest {
     assertThat(node.resolve("manifests/etcd.yaml"))
         .content()
         .contains(
-            "    - --initial-cluster=cp-3=https://127.0.36.3:23801,peer0=https://127.0.36.1:23801\n"
+            "    - --initial-cluster=cp-1=https://127.0.36.1:23801,cp-3=https://127.0.36.3:23801\n"
                 + "    - --initial-cluster-state=existing\n");
   }
 
   @Test
   void quorumIsNoticedOnTheLoopbackOfIpv6() throws Exception {
     // Given
+    var loopback = InetAddress.ofLiteral("::1");
+    assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "no IPv6");
     moveToIpv6(1);
-    write("disk/member/new", "");
 
     // When, Then
-    assertRefused("etcd has a quorum here");
+    try (var _ = new ServerSocket(CLIENT_PORT, 50, loopback)) {
+      assertRefused("etcd has a quorum here");
+    }
   }
 
   @Test
@@ -165,7 +185,24 @@ class KubeadmRecoveryTest {
     // Then
     assertThat(node.resolve("manifests/etcd.yaml"))
         .content()
-        .contains("--initial-cluster=cp-3=https://[::1]:23801,peer0=https://127.0.36.1:23801\n");
+        .contains("--initial-cluster=cp-1=https://127.0.36.1:23801,cp-3=https://[::1]:23801\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void pageReplacesAScriptThatOthersCanChangeIfItsChecksumFits(boolean fits) throws Exception {
+    // Given
+    Files.setPosixFilePermissions(
+        node.resolve("lib/mainstay"), PosixFilePermissions.fromString("rwxrwx---"));
+    write("mainstay/bin/etcdctl", ETCDCTL);
+    write("page", RestoreScript.text() + (fits ? "" : "# changed"));
+
+    // When
+    String said = paste();
+
+    // Then
+    assertThat(Files.exists(node.resolve("mainstay/restore"))).as(said).isEqualTo(fits);
+    assertThat(Files.exists(node.resolve("disk/member/new"))).as(said).isEqualTo(fits);
   }
 
   /** The member is that of the manifest. Loopback has only one IPv6 address. */
@@ -173,12 +210,11 @@ class KubeadmRecoveryTest {
     replica.machine(member).host = "::1";
     String manifest = Files.readString(node.resolve("manifests/etcd.yaml"));
     write("manifests/etcd.yaml", manifest.replace("127.0.36." + member, "[::1]"));
-    write("loopback", "https://[::1]:2379");
   }
 
   private void assertRefused(String why) throws Exception {
     List<String> before = files(".");
-    assertThat(paste()).contains("Refused: " + why);
+    assertThat(paste()).contains(why);
     assertThat(files(".")).isEqualTo(before);
   }
 
@@ -187,9 +223,17 @@ class KubeadmRecoveryTest {
   }
 
   private String paste() throws Exception {
-    String text = replica.watch().fileText().replace("/etc/kubernetes", node.toString());
+    String text =
+        replica
+            .watch()
+            .fileText()
+            .replace("/etc/kubernetes", node.toString())
+            .replace("/var/lib/mainstay", node + "/lib/mainstay")
+            .replace("-user root", "-user $(id -u)");
     var shell = new ProcessBuilder("bash", "-c", text).directory(node.toFile());
     shell.environment().merge("PATH", node + "/bin", (old, first) -> first + ":" + old);
+    shell.environment().put("KUBERNETES_DIR", node.toString());
+    shell.environment().put("RECOVERY_FILE", node + "/none");
     Process run = shell.redirectErrorStream(true).start();
     try {
       assertThat(run.waitFor(1, TimeUnit.MINUTES)).isTrue();
@@ -207,6 +251,7 @@ class KubeadmRecoveryTest {
           containers:
           - command:
             - etcd
+            - --advertise-client-urls=https://127.0.36.%1$s:%6$s
             - --data-dir=%2$s
             - --initial-advertise-peer-urls=https://127.0.36.%1$s:%5$s
             - --initial-cluster=cp-%1$s=https://127.0.36.%1$s:%5$s
@@ -221,12 +266,14 @@ class KubeadmRecoveryTest {
               type: DirectoryOrCreate
             name: etcd-data
         """
-            .formatted(member, flag, mount, node.resolve(host), PEER_PORT));
+            .formatted(member, flag, mount, node.resolve(host), PEER_PORT, CLIENT_PORT));
   }
 
-  private Path write(String name, String content) throws IOException {
-    Files.createDirectories(node.resolve(name).getParent());
-    return Files.writeString(node.resolve(name), content);
+  private void write(String name, String content) throws IOException {
+    var mode = PosixFilePermissions.fromString("rwx------");
+    Files.createDirectories(
+        node.resolve(name).getParent(), PosixFilePermissions.asFileAttribute(mode));
+    Files.setPosixFilePermissions(Files.writeString(node.resolve(name), content), mode);
   }
 
   private List<String> files(String folder) throws IOException {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.recovery;
 import static dev.mainstay.operator.etcd.client.Failure.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.restore.RestoreScript;
 import dev.mainstay.operator.testing.Golden;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +16,9 @@ class RecoveryFileTest {
 
   @Test
   void fileHasDateAdviceMembersAndSteps() throws IOException {
-    Golden.of("recovery", "file").expect("kubeadm.txt", replica.watch().fileText());
+    Golden.of("recovery", "file")
+        .expect(
+            "kubeadm.txt", replica.watch().fileText().replace(RestoreScript.sha256(), "SHA256"));
   }
 
   @Test
@@ -65,7 +68,7 @@ class RecoveryFileTest {
     replica.errors = List.of("memberID:1 alarm:CORRUPT");
 
     // When, Then
-    assertThat(replica.watch().fileText()).contains("no intact data").doesNotContain("crictl");
+    assertThat(replica.watch().fileText()).contains("no intact data").doesNotContain("rebuild");
   }
 
   @ParameterizedTest

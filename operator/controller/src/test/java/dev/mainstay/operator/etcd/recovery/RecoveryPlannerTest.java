@@ -105,16 +105,17 @@ class RecoveryPlannerTest {
 
   @ParameterizedTest
   @CsvSource({"3.5.15, etcdctl", "3.6.4, etcdutl", "3.7.1, etcdutl"})
-  void restoreUsesTheToolThatTheImageHas(String version, String tool) {
+  void externalRestoreUsesTheToolOfItsVersion(String version, String tool) {
     // Given
     var replica = new Replica(3);
     replica.version = version;
+    replica.external = true;
 
     // When
     String text = text(replica.watch().then(TIMEOUT, 2, 3).plan().orElseThrow());
 
     // Then
-    assertThat(text).contains("[" + tool + ", snapshot, restore").doesNotContain("3.6 or newer");
+    assertThat(text).contains(tool + " snapshot restore").doesNotContain("3.6 or newer");
   }
 
   /** kubeadm's steps are in the golden file of {@link RecoveryFileTest}. */

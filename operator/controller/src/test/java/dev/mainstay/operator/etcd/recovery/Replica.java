@@ -119,7 +119,7 @@ final class Replica {
       var round = EtcdSamples.round(now, targets.nodes(), targets.apiReachable(), answers);
       view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
       recovery = recovery.next(targets, view, 9430, backups);
-      file = RecoveryFile.of(machine(1).node, targets, view, recovery, backups).orElse(file);
+      file = RecoveryFile.of(machine(1).node, targets, view, recovery, 9430, backups).orElse(file);
     }
     return this;
   }

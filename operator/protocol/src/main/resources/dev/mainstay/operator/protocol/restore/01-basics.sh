@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Rebuilds etcd from a backup or from this node's data. "restore help" explains the commands.
+# Mainstay installs this file and replaces it, so changes to it do not last.
+#
+# Two rules hold for every command:
+# - Old data is moved to another name and never deleted.
+# - A second run finishes an interrupted one. The journal records how far a run has come.
+
+set -Eeuo pipefail
+shopt -s nullglob
+umask 077
+export LC_ALL=C
+# etcdctl refuses a flag whose variable is set too, and members are never behind a proxy.
+unset "${!ETCDCTL_@}" "${!ETCDUTL_@}" https_proxy HTTPS_PROXY http_proxy HTTP_PROXY
+
+readonly FORMAT=1
+readonly KUBERNETES_DIR=${KUBERNETES_DIR:-/etc/kubernetes}
+readonly LIVE=$KUBERNETES_DIR/manifests
+readonly PARKED=$KUBERNETES_DIR/mainstay-stopped
+readonly JOURNAL=$PARKED/restore.journal
+HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+readonly HERE SELF=$HERE/restore
+readonly RECOVERY_FILE=${RECOVERY_FILE:-/var/lib/mainstay/recovery.txt}
+# The folder with the backups, bin and cluster.info. backups.path names the chart's backup.hostPath.
+BACKUPS=$HERE
+if [[ -f $HERE/backups.path && -O $(<"$HERE/backups.path") ]]; then BACKUPS=$(<"$HERE/backups.path"); fi
+readonly BACKUPS
+
+# Limits in seconds. The kubelet waits up to five minutes before it starts a crashed pod again.
+readonly STOP_LIMIT=60 CALL_LIMIT=120 START_LIMIT=420 COPY_LIMIT=1800
+# etcd allocates two log files of 64 MB beside the database.
+readonly LOG_BYTES=$((128 * 1024 * 1024))
+
+usage() {
+  cat <<TEXT
+Usage: $SELF [COMMAND]
+
+  (none)              Say which way loses least, and list the backups on this node.
+  plan                Print the commands for all nodes. Changes nothing.
+  stop                Stop etcd and the API server. Run it on the OTHER nodes first.
+      --for=NODE      Before "rebuild" on NODE: refuse with a quorum, and stop the kubelet too.
+  now [NAME|PATH]     Restore a backup on this node, by default the newest one.
+  rebuild [NODE]      Make a new cluster from this node's data, after the quorum is lost for good.
+                      With NODE, refuse on any other node.
+  rejoin FIRST_NODE   Join the restored node, given by member name or address.
+                      Run it on each other node, one after the other.
+  undo [STAMP]        Take back the last stop, now, rebuild or rejoin on this node.
+                      With STAMP, put the folder member.before-STAMP back.
+  etcdctl ARGUMENTS   Run etcdctl against this node's member.
+
+Options of now and rebuild:
+  --yes               Do not ask for the cluster's name.
+  --gone=ADDRESS      Do not check this former member: another machine has its address.
+
+Variables:
+  KUBERNETES_DIR      kubeadm's folder, if it is not /etc/kubernetes.
+  ETCD_IMAGE          An image with etcd's tools, if neither this node nor etcd's image has them.
+  ETCD_MEMBERS        All members as "NAME=PEER_URL ...", if Mainstay's files on this node lack them.
+
+Old data is never deleted. If a command is interrupted, run it again.
+TEXT
+}
+
+# --- Messages and waiting ---
+
+say() { printf '%s\n' "$@"; }
+
+warn() { printf 'Warning: %s\n' "$*" >&2; }
+
+# The first argument is the cause, and the others are the remedy.
+fail() {
+  printf 'Error: %s\n' "$1" >&2
+  shift
+  printf '%s\n' "$@" >&2
+  exit 1
+}
+
+unexpected() {
+  ((BASH_SUBSHELL > 0)) ||
+    fail "line $1 failed: $2" "Remove the cause that is shown above, and run the same command again."
+}
+
+# wait_for LIMIT WHAT REMEDY COMMAND... repeats the command until it succeeds.
+wait_for() {
+  local limit=$1 what=$2 remedy=$3 start=$SECONDS shown=$SECONDS output
+  shift 3
+  say "Waiting for $what ..."
+  until output=$("$@" 2>&1); do
+    output=${output##*$'\n'}
+    ((SECONDS - start < limit)) ||
+      fail "waited $limit s for $what. Last answer: ${output:-none}" "$remedy"
+    if ((SECONDS - shown >= 10)); then
+      shown=$SECONDS
+      say "  $((SECONDS - start)) of $limit s: ${output:-no answer yet}"
+    fi
+    sleep 0.5
+  done
+}

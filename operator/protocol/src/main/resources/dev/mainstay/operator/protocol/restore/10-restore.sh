@@ -1,0 +1,190 @@
+
+# --- "restore stop", "restore now" and "restore rebuild" ---
+
+confirm() {
+  local name='' answer=''
+  [[ ! -r $KUBERNETES_DIR/admin.conf ]] ||
+    name=$(sed -n '/^clusters:/,/^[a-z]/s/^[ -] name: *//p' "$KUBERNETES_DIR/admin.conf" |
+      sed -n 1p | tr -d "\"'")
+  printf "To go on, type the cluster's name (%s): " "${name:=kubernetes}"
+  read -r answer || true
+  [[ $answer == "$name" ]] || fail "that is not the cluster's name. Nothing was changed." \
+    "Run this command again and type \"$name\", or add --yes."
+}
+
+command_stop() {
+  [[ $# == 0 || $# == 1 && $1 == --for=?* ]] || fail "stop takes no argument but --for=NODE." "See: $SELF help"
+  prepare_change
+  require_no_copies
+  if (($# == 1)); then
+    find_first "${1#*=}"
+    require_no_quorum
+  fi
+  # From here on, "undo" takes back this stop and not a restore that finished long ago.
+  if [[ ! -f $JOURNAL || $(journal step) == 'done' ]]; then begin stop 'done'; fi
+  park
+  if (($# == 1)); then
+    # From the closed port, "rebuild" can tell that nothing starts etcd here again.
+    timeout "$STOP_LIMIT" systemctl stop kubelet ||
+      fail '"systemctl stop kubelet" failed.' "etcd is stopped. Stop the kubelet yourself, and go on."
+    say "The kubelet is stopped until \"rejoin\" or \"undo\". Its other pods keep running."
+  fi
+  say "etcd and the API server are stopped, also after a reboot. The data is unchanged." \
+    "After \"restore now\" or \"rebuild\" on another node, run here: $SELF rejoin THAT_NODE" \
+    "To start them again as they were, run: $SELF undo"
+}
+
+# Sets $named, $ask and $gone.
+read_options() {
+  local argument
+  named='' ask=true
+  for argument; do
+    case $argument in
+      --yes) ask=false ;;
+      --gone=*) gone+=" $(host_of "${argument#*=}:")" ;;
+      -*) fail "unknown option $argument." "See: $SELF help" ;;
+      *)
+        [[ -z $named ]] || fail "more than one backup or node is named." "See: $SELF help"
+        named=$argument
+        ;;
+    esac
+  done
+}
+
+# start_restored BACKUP WHAT
+start_restored() {
+  local others
+  sync "$data"
+  step start
+  rm -rf "$staging"
+
+  start_etcd
+  wait_for "$START_LIMIT" etcd "$(log_remedy etcd)" etcd_reads_without_alarm
+  start_api_server
+  say "" "Restored $2. The API works again, and this node is the only etcd member."
+  others=$(on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")")
+  [[ -z $others ]] || say "Let the other nodes join, one after the other:" "$others"
+  say "Add new machines with kubeadm join." \
+    "If a running node is missing in \"kubectl get nodes\", restart its kubelet: see docs/backup.md."
+  step 'done'
+}
+
+# Does everything up to the point where the restored data is in place.
+swap_in_backup() {
+  is_backup "$backup" || fail "$backup_dir does not have both $backup.db and $backup.info." \
+    "$SELF lists the backups."
+  say "Checking $backup ..."
+  verify_backup "$backup"
+  compare_fingerprints "$backup"
+  compare_versions "$backup"
+  if is_from_future "$backup"; then warn "$backup is dated in the future, so its age is unknown."; fi
+  require_room "$(info "$backup" bytes)"
+  require_others_stopped "$backup"
+  require_tools restore
+  say "The cluster goes back to $(info "$backup" time) and loses all changes of the last $(age "$backup")." \
+    "Pods that were created since then are killed. Volumes that were created since then stay behind."
+  if journal_is now 'done'; then
+    warn "the restore of $(journal backup) that began here at $(journal stamp) has finished." \
+      "This would be another one. If the other nodes are still stopped, they need \"rejoin\"."
+  fi
+  if $ask; then confirm; fi
+
+  choose_stamp
+  if in_swap; then step prepare; fi
+  mark_restored "$backup"
+  say "Restoring beside the current data. When the backup was proven, this took $(restore_time "$backup") ..."
+  restore_to_staging "$backup_dir/$backup.db" "$(info "$backup" revision)" \
+    "This run has stopped nothing. Remove the cause, or choose another backup."
+  # The question and the restore may have taken long.
+  if $ask; then require_others_stopped "$backup"; fi
+  begin now swap "$backup"
+  park
+  swap_data
+}
+
+# Sets $backup and $backup_dir.
+find_backup() {
+  local folder=''
+  backup=''
+  if [[ $named == */* && -d $named ]]; then
+    folder=$named
+  elif [[ -n $named ]]; then
+    backup=$(basename "${named%.info}" .db)
+    # A file that does not exist at that path may still be among this node's backups.
+    if [[ $named == */* && -f $named ]] || { [[ $named != "$backup" ]] && ! is_backup "$backup"; }; then
+      folder=$(dirname "$named")
+    fi
+  elif [[ $(unfinished_command) == now ]]; then
+    backup=$(journal backup)
+    folder=$(sed -n 's/^folder=//p' "$JOURNAL")
+  fi
+  [[ -z $folder ]] || backup_dir=$(readlink -m "$folder")
+  [[ -n $backup ]] || choose_backup
+}
+
+command_now() {
+  read_options "$@"
+  prepare_change
+  require_no_copies
+  find_backup
+  if swapped_in && [[ $backup == "$(journal backup)" ]]; then
+    say "Finishing the restore of $backup that began at $(journal stamp). Its data is in place."
+    require_tools etcdctl
+  else
+    swap_in_backup
+  fi
+  start_restored "$backup" "$backup"
+}
+
+# The database is complete only while etcd is stopped, so here the copy comes after the stop.
+swap_in_own_data() {
+  local file=$data/member/snap/db revision option
+  local remedy="The data is unchanged. Use another node or a backup, or start etcd again with: $SELF undo"
+  option=--for=$(host_of "$client_url")
+  choose_stamp
+  [[ -e $data/member ]] || ! in_swap || file=$data/member.before-$stamp/snap/db
+  [[ -f $file ]] || fail "this node has no data of etcd: $file is missing." "Use another node or a backup."
+  [[ -n $(known_members '') ]] || fail "the members are unknown, so nothing shows that the others are stopped." \
+    "Name all of them: export ETCD_MEMBERS='$member=$peer_urls NAME=PEER_URL ...'"
+  require_room "$(stat -L -c %s "$file")"
+  require_no_quorum
+  require_others_stopped '' "$option"
+  require_kubelets_stopped
+  require_tools restore
+  say "The new cluster has the data of $member, and loses what only the other members had." \
+    "They must be off or stopped: a node that is only cut off from them looks the same from here."
+  if $ask; then confirm; fi
+
+  begin now prepare "$OWN_DATA"
+  park
+  say "Copying the data ..."
+  revision=$(revision_in "$file" "$COPY_LIMIT") || fail "$file is damaged." "$remedy"
+  restore_to_staging "$file" "$revision" "$remedy" --skip-hash-check
+  # The question and the copy may have taken long.
+  require_others_stopped '' "$option"
+  require_kubelets_stopped
+  step swap
+  swap_data
+}
+
+command_rebuild() {
+  local host unfinished
+  read_options "$@"
+  prepare_change
+  if [[ -n $named ]]; then
+    find_host "$named"
+    is_own_host "$host" || fail "this step is for $named, and this node is $member." "Run it there."
+  fi
+  require_no_copies
+  unfinished=$(unfinished_command)
+  [[ ${unfinished:-rebuild} == rebuild ]] ||
+    fail "\"restore $unfinished\" has not finished here, so the data may not be this member's own." \
+      "Run it again, or take it back with: $SELF undo"
+  if swapped_in; then
+    say "Finishing the rebuild that began at $(journal stamp). Its data is in place."
+    require_tools etcdctl
+  else
+    swap_in_own_data
+  fi
+  start_restored '' "the data of $member"
+}

@@ -1,0 +1,18 @@
+
+main() {
+  local command=${1:-list}
+  gone='' stamp='' etcdctl='' restorer='' backup_dir=$BACKUPS
+  trap 'unexpected "$LINENO" "$BASH_COMMAND"' ERR
+  (($# == 0)) || shift
+  case $command in
+    list | plan)
+      (($# == 0)) || fail "$command takes no arguments." "See: $SELF help"
+      "command_$command"
+      ;;
+    stop | now | rebuild | rejoin | undo | etcdctl) "command_$command" "$@" ;;
+    help | -h | --help) usage ;;
+    *) fail "unknown command \"$command\"." "See: $SELF help" ;;
+  esac
+}
+
+main "$@"
