@@ -60,7 +60,7 @@ class BackupFaultsE2E {
     // Given: a small disk that has the newest backups
     Backup last = backups.status().last();
     onAll(
-        "mv %1$s %1$s.disk; mkdir %1$s; mount -t tmpfs -o size=300m none %1$s; cp -a %1$s.disk/. %1$s"
+        "mv %1$s %1$s.disk; mkdir -p %1$s; mount -t tmpfs -o size=300m none %1$s; cp -a %1$s.disk/. %1$s"
             .formatted(FOLDER));
     try {
       // When
@@ -71,7 +71,7 @@ class BackupFaultsE2E {
       assertThat(backups.status().last()).isEqualTo(last);
       assertThat(files(cluster.node(last.node()))).contains(last.name() + ".db");
     } finally {
-      onAll("umount -l %1$s; rmdir %1$s; mv %1$s.disk %1$s".formatted(FOLDER));
+      onAll("umount -l %1$s; rm -r %1$s; mv -T %1$s.disk %1$s".formatted(FOLDER));
     }
   }
 
@@ -80,7 +80,7 @@ class BackupFaultsE2E {
     // Given: a disk on which the older of two backups takes the room above the reserve
     onAll(
         """
-        mv %1$s %1$s.disk; mkdir %1$s; mount -t tmpfs -o size=2200m none %1$s; cd %1$s
+        mv %1$s %1$s.disk; mkdir -p %1$s; mount -t tmpfs -o size=2200m none %1$s; cd %1$s
         old() {
           name=etcd-2020010$1T000000Z-old
           head -c $2 /dev/zero >$name.db
@@ -104,7 +104,7 @@ class BackupFaultsE2E {
       assertThat(cluster.exec(node, "cat", FOLDER + "/" + next.name() + ".info").orThrow("cat"))
           .contains("requested=true", "kubernetes-version=v1.");
     } finally {
-      onAll("umount -l %1$s; rmdir %1$s; mv %1$s.disk %1$s".formatted(FOLDER));
+      onAll("umount -l %1$s; rm -r %1$s; mv -T %1$s.disk %1$s".formatted(FOLDER));
     }
   }
 
