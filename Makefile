@@ -13,7 +13,7 @@ images: ## build the image that a cluster needs; Docker is enough, and no lab is
 check-push:
 	@bash operator/images/push.sh --check "$(REGISTRY)" $(TAG)
 
-push: check-push images ## push it and print the helm command: make push REGISTRY=registry.example.com/mainstay [TAG=...] [PLATFORM=linux/amd64]
+push: check-push images ## push it and print the helm command: make push REGISTRY=registry.example.com [TAG=...] [PLATFORM=linux/amd64]
 	@bash operator/images/push.sh "$(REGISTRY)" $(TAG)
 
 push-chart: ## push the chart that make release wrote: make push-chart REGISTRY=ghcr.io/example

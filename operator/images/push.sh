@@ -14,18 +14,22 @@ fi
 registry=${1:-}
 registry=${registry%/}
 if [[ -z $registry ]]; then
-  echo "No registry is named. Example: make push REGISTRY=registry.example.com/mainstay" >&2
+  echo "No registry is named. Example: make push REGISTRY=registry.example.com" >&2
   exit 2
 fi
 tag=${2:-$(git describe --always --dirty 2>/dev/null || echo dev)}
-name='^([A-Za-z0-9][A-Za-z0-9._-]*|\[[0-9A-Fa-f:]+\])(:[0-9]+)?(/[[:lower:]0-9._-]+)+:[A-Za-z0-9_][A-Za-z0-9._-]*$'
+name='^([A-Za-z0-9][A-Za-z0-9._-]*|\[[0-9A-Fa-f:]+\])(:[0-9]+)?(/[[:lower:]0-9][[:lower:]0-9._-]*)+:[A-Za-z0-9_][A-Za-z0-9._-]*$'
 if ! [[ $registry/mainstay:$tag =~ $name ]]; then
   echo "\"$registry/mainstay:$tag\" is no name of an image. REGISTRY has no https:// and no capitals in its path;" \
-    "TAG has letters, digits and ._- only. Example: make push REGISTRY=registry.example.com/mainstay TAG=1" >&2
+    "TAG has letters, digits and ._- only. Example: make push REGISTRY=registry.example.com TAG=1" >&2
   exit 2
 fi
 check_platform
-if $only_check; then exit 0; fi
+if $only_check; then
+  [[ ${registry%%/*} =~ [.:]|^localhost$ ]] ||
+    echo "WARNING: Docker takes \"$registry\" for an account on Docker Hub. If it is a host, add its domain or port." >&2
+  exit 0
+fi
 
 image=$(local_image)
 if ! built=$(platform_of "$image"); then

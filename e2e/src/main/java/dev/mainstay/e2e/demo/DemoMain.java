@@ -180,6 +180,7 @@ public final class DemoMain {
           kubectl describe cpep main
           kubectl describe service web
           bash e2e/lab/lab.sh --name demo kill cp-2     # start cp-2 brings it back
+          kubectl get cpep --watch                      # the status lags if the operator's leader died
         Remove it:
           bash e2e/lab/lab.sh --name demo down
         """

@@ -23,6 +23,14 @@ class ImageScriptsTest {
   @TempDir private Path folder;
 
   @Test
+  void pushWarnsOfNameThatMeansDockerHub() throws Exception {
+    var result = FakeHost.run(folder, "bash operator/images/push.sh --check myregistry");
+
+    assertThat(result.stderr()).contains("account on Docker Hub");
+    assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
   void macBuildsForOtherArchitectureBesideImagesOfLab() throws Exception {
     ExecResult result =
         run(
@@ -84,6 +92,7 @@ class ImageScriptsTest {
           PLATFORM=arm bash operator/images/push.sh --check a.invalid | Set PLATFORM=linux/amd64
           bash operator/images/push.sh --check ""                     | No registry is named
           bash operator/images/push.sh --check https://a.invalid      | no name of an image
+          bash operator/images/push.sh --check a.invalid/..           | no name of an image
           bash operator/images/push.sh --check a.invalid 1+2          | no name of an image
           """)
   void failureNamesItsCause(String script, String message) throws Exception {
