@@ -27,6 +27,7 @@ class ShellScriptsIT {
             "e2e/lab",
             "e2e/src",
             "e2e/bench/src",
+            "support",
             "operator/images",
             "operator/controller/src",
             "operator/backup/src")) {
