@@ -1,0 +1,40 @@
+package dev.mainstay.operator.status;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Takes the clients away from a node that is being drained: its API server leaves the load
+ * balancers, and its virtual IPs move. Implementations neither block nor throw, and are safe for
+ * concurrent use.
+ */
+public interface NodeTraffic {
+  /** Names the node with the permit, as the status records it. Every replica calls this. */
+  void permit(Optional<String> node);
+
+  /** Names the nodes that may go down at any time. No virtual IP is handed to them. */
+  void gone(Set<String> nodes);
+
+  /** How far the traffic has left the node with the permit. Only the leading replica knows. */
+  Progress progress(String node);
+
+  /**
+   * The state of all endpoints together, in whole sentences without numbers that change.
+   *
+   * @param waiting what has not left the node yet, and why
+   * @param skipped warnings about steps that can never work, and do not hold the drain
+   */
+  record Progress(List<String> waiting, List<String> skipped) {
+    public static final Progress LEFT = new Progress(List.of(), List.of());
+
+    public Progress {
+      waiting = List.copyOf(waiting);
+      skipped = List.copyOf(skipped);
+    }
+
+    public boolean hasLeft() {
+      return waiting.isEmpty();
+    }
+  }
+}
