@@ -65,6 +65,7 @@ public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final Duration STALE_AFTER = Duration.ofMinutes(3);
   private static final Duration SHUTDOWN = Duration.ofSeconds(8);
+  private static final Duration LAST_WRITES = Duration.ofSeconds(5);
 
   private final Settings settings;
   private final Supplier<Config> api;
@@ -334,18 +335,23 @@ public final class Main {
     return addresses.values().stream().flatMap(List::stream).collect(Collectors.toSet());
   }
 
-  /** Waits until the lease is released, so that the next leader need not wait until it expires. */
+  /**
+   * Waits until the lease is released, so that the next leader need not wait until it expires, and
+   * then for the threads that still write files.
+   */
   void shutdown() {
     ending = true;
     try {
-      if (!ended.await(SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS)) {
+      boolean released = ended.await(SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS);
+      etcd.close();
+      etcdMetrics.close();
+      observer.close();
+      threads.shutdownNow();
+      if (!threads.awaitTermination(LAST_WRITES.toMillis(), TimeUnit.MILLISECONDS) || !released) {
         LOG.warn("not everything stopped in time");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    etcd.close();
-    etcdMetrics.close();
-    observer.close();
   }
 }
