@@ -3,25 +3,18 @@ package dev.mainstay.e2e;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.lab.KubeadmCluster;
-import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Store;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Backups and restores in a lab cluster, with the commands of {@code docs/backup.md}. */
 public final class BackupGuide {
   /** What a person types when the script asks for the cluster's name. */
   static final String ANSWER = "exec <<<lab\n";
 
-  private static final String CHART = "helm/mainstay";
   private static final Duration LIMIT = Duration.ofMinutes(8);
 
   private final Mainstay mainstay;
@@ -36,36 +29,22 @@ public final class BackupGuide {
 
   /** Turns backups on, and waits until every node has the script. */
   public void turnOn() {
-    turnOn(Checkout.root().resolve(CHART));
+    turnOn(Checkout.root().resolve(Guide.CHART));
   }
 
   /** The same with the chart in another folder. */
   public void turnOn(Path chart) {
-    var _ = guide.run(guide.block("Turn backups on"), withChart(chart));
+    var _ = guide.run(guide.block("Turn backups on"), guide.nodeWithChart(chart));
     awaitIdle();
   }
 
   /** Names the store, waits for the first copy there, and returns the private key. */
   public String addStore(Store store) {
-    LabNode node = withChart(Checkout.root().resolve(CHART));
+    LabNode node = guide.nodeWithChart();
     store.installAge(node);
     var _ = guide.run(store.variables() + guide.block("Name the store"), node);
     awaitIdle();
     return guide.run("cat key.txt", node) + "\n";
-  }
-
-  private LabNode withChart(Path folder) {
-    LabNode node = cluster.liveControlPlaneNode();
-    Map<String, String> chart = new HashMap<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        chart.put("/" + CHART + "/" + folder.relativize(file), Files.readString(file));
-      }
-    } catch (IOException e) {
-      throw new LabException("cannot read the chart", e);
-    }
-    cluster.write(node, chart);
-    return node;
   }
 
   /** The first backup is followed by a second one at once, which compares two members. */

@@ -6,17 +6,23 @@ import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the commands of a page in {@code docs} in a lab cluster, unchanged. The first line of each
  * block names the nodes on which to run it.
  */
 public final class Guide {
+  static final String CHART = "helm/mainstay";
+
   /** Address that the pages use as an example. */
   private static final String ADDRESS = "172.30.0.100";
 
@@ -89,6 +95,26 @@ public final class Guide {
         .filter(block -> block.startsWith("# " + comment + "\n"))
         .findFirst()
         .orElseThrow(() -> new LabException("the page has no block \"" + comment + "\""));
+  }
+
+  /** Copies the chart to a node, to the path that the pages use, and returns that node. */
+  public LabNode nodeWithChart() {
+    return nodeWithChart(Checkout.root().resolve(CHART));
+  }
+
+  /** The same with the chart in another folder. */
+  public LabNode nodeWithChart(Path folder) {
+    LabNode node = cluster.liveControlPlaneNode();
+    Map<String, String> chart = new HashMap<>();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        chart.put("/" + CHART + "/" + folder.relativize(file), Files.readString(file));
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot read the chart", e);
+    }
+    cluster.write(node, chart);
+    return node;
   }
 
   /** Runs a block on this node only. */

@@ -106,6 +106,34 @@ public final class Faults {
     cluster.awaitReady(node);
   }
 
+  /**
+   * Restarts etcd and then the API server of a node by a change of their manifests, as {@code
+   * kubeadm upgrade} does. Returns when the new API server is ready.
+   */
+  public void restartControlPlane(LabNode node) {
+    replacePod(node, ETCD, "^etcd ");
+    replacePod(node, API_SERVER, "^kube-apiserver");
+  }
+
+  private void replacePod(LabNode node, String manifest, String process) {
+    List<Integer> old = processes(node, process);
+    String change =
+        """
+        sed -e '/^    lab-restart:/d' -e "s/^  annotations:$/&\\n    lab-restart: at-$(date +%s%N)/" \\
+          "$0" >/etc/kubernetes/next.yaml
+        mv /etc/kubernetes/next.yaml "$0"
+        """;
+    cluster.exec(node, "sh", "-ec", change, manifest).orThrow("changing " + manifest);
+    String ready = cluster.apiServer(node) + "/readyz";
+    Waiting.until(
+        "the new pod of " + manifest + " works on " + node.name(),
+        Duration.ofMinutes(4),
+        Duration.ofSeconds(1),
+        () ->
+            !old.containsAll(processes(node, process))
+                && cluster.exec(node, "curl", "-skf", "-m", "3", ready).exitCode() == 0);
+  }
+
   private static void move(LabNode node, String from, String to) {
     LabDocker.exec(node.containerId(), Duration.ofSeconds(10), List.of("mv", from, to))
         .orThrow("mv %s %s on %s".formatted(from, to, node.name()));
