@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Sends requests to the Kubernetes API from this process. It never repeats one by itself. */
 final class Api implements AutoCloseable {
   static final String NAMESPACE = "/api/v1/namespaces/default/";
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration RETRY = Duration.ofMillis(200);
 
@@ -49,6 +49,11 @@ final class Api implements AutoCloseable {
 
   /** Sends a request. The result fails if there is no answer within five seconds. */
   CompletableFuture<HttpResponse<String>> send(String method, String path, String json) {
+    return send(method, path, json, TIMEOUT);
+  }
+
+  CompletableFuture<HttpResponse<String>> send(
+      String method, String path, String json, Duration timeout) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(server + path))
             .method(
@@ -56,7 +61,7 @@ final class Api implements AutoCloseable {
             .header(
                 "Content-Type",
                 method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
-            .timeout(TIMEOUT)
+            .timeout(timeout)
             .build();
     return http.sendAsync(request, BodyHandlers.ofString());
   }

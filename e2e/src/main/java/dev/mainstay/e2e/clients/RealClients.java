@@ -61,6 +61,10 @@ public final class RealClients implements AutoCloseable {
     private Connection(GoClient client) {
       this.client = client;
     }
+
+    GoClient client() {
+      return client;
+    }
   }
 
   /** {@code changes}: of the quiet object, since {@code began}. */

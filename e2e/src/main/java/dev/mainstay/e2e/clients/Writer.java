@@ -1,6 +1,13 @@
 package dev.mainstay.e2e.clients;
 
+import dev.mainstay.e2e.clients.Writes.Write;
+import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,25 +19,42 @@ import java.util.concurrent.TimeUnit;
 public final class Writer extends Client {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+  private final Queue<CompletableFuture<Write>> writes = new ConcurrentLinkedQueue<>();
 
   Writer(Api api, String configMap, Duration pace) {
-    var _ =
-        timer.scheduleWithFixedDelay(
-            () -> write(api, configMap), 0, pace.toMillis(), TimeUnit.MILLISECONDS);
+    this(api, configMap, pace, Api.TIMEOUT);
   }
 
-  private void write(Api api, String configMap) {
+  Writer(Api api, String configMap, Duration pace, Duration timeout) {
     var _ =
-        api.send(
-                "PATCH",
-                Api.NAMESPACE + "configmaps/" + configMap,
-                "{\"data\":{\"value\":\"%d\"}}".formatted(System.nanoTime()))
-            .thenAccept(
-                answer -> {
-                  if (answer.statusCode() == 200) {
-                    succeeded();
-                  }
-                });
+        timer.scheduleWithFixedDelay(
+            () -> write(api, configMap, timeout), 0, pace.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void write(Api api, String configMap, Duration timeout) {
+    Instant sent = Instant.now();
+    String change = "{\"data\":{\"value\":\"%d\"}}".formatted(System.nanoTime());
+    writes.add(
+        api.send("PATCH", Api.NAMESPACE + "configmaps/" + configMap, change, timeout)
+            .thenApply(this::answered)
+            // The request's own timeout ends with the head of the answer.
+            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(Throwable::toString)
+            .thenApply(failure -> new Write(configMap, sent, Instant.now(), failure)));
+  }
+
+  /** Returns the failure, or an empty text. */
+  private String answered(HttpResponse<String> answer) {
+    if (answer.statusCode() != 200) {
+      return answer.statusCode() + " " + answer.body().strip();
+    }
+    succeeded();
+    return "";
+  }
+
+  /** Returns all writes so far. Each completes normally within the timeout. */
+  List<CompletableFuture<Write>> writes() {
+    return List.copyOf(writes);
   }
 
   @Override
