@@ -2,7 +2,6 @@ package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
-import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Disruption;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -21,19 +20,15 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -235,38 +230,5 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     fresh.setMetadata(StatusWriter.identity(topology));
     fresh.setStatus(status);
     return fresh;
-  }
-
-  /** Starts a reconcile when an observation changes the status. */
-  private static final class Observations extends SimpleInboundEventSource<EtcdTopology> {
-    private final EtcdSource source;
-    private Runnable stopListening = () -> {};
-    private final Map<String, Disruption> answers = new ConcurrentHashMap<>();
-
-    Observations(EtcdSource source) {
-      super("etcd-prober");
-      this.source = source;
-    }
-
-    @Override
-    public synchronized void start() {
-      super.start();
-      stopListening = source.listen(this::observed);
-    }
-
-    @Override
-    public synchronized void stop() {
-      stopListening.run();
-      super.stop();
-    }
-
-    private void observed(EtcdObservation seen) {
-      Disruption now = source.factory(seen.topology()).answer(seen);
-      Disruption before = answers.put(seen.topology(), now);
-      // The first round is written only after the second one has confirmed it.
-      if (seen.changed() || seen.firstConfirmed() || !now.equals(before)) {
-        propagateEvent(new ResourceID(seen.topology()));
-      }
-    }
   }
 }

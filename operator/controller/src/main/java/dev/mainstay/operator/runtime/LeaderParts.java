@@ -1,0 +1,67 @@
+package dev.mainstay.operator.runtime;
+
+import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
+import dev.mainstay.operator.etcd.Backups;
+import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
+import dev.mainstay.operator.etcd.KubeBackupPods;
+import dev.mainstay.operator.kube.KubeEventRecorder;
+import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.pool.PoolLoop;
+import dev.mainstay.operator.token.TokenSecret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+
+/** Puts the reconcilers together, each time that this replica becomes the leader. */
+final class LeaderParts {
+  private final Settings settings;
+  private final Probes probes;
+  private final Metrics reconcileMetrics;
+
+  LeaderParts(Settings settings, Probes probes) {
+    this.settings = settings;
+    this.probes = probes;
+    reconcileMetrics = ReconcileMetrics.of(probes.registry);
+  }
+
+  Reconcilers start(KubernetesClient client, Nodes nodes) {
+    var events = new KubeEventRecorder(client, settings.pod(), probes.clock);
+    return new Reconcilers(
+        client,
+        new EndpointDependencies(
+            client,
+            nodes,
+            settings.namespace(),
+            settings.apiPort(),
+            settings.httpPort(),
+            settings.images(),
+            settings.pullSecrets(),
+            settings.seLinuxType(),
+            new ClusterCa(client.getConfiguration().getCaCertFile()),
+            settings::layout,
+            probes.observer,
+            probes.peers,
+            probes.surroundings,
+            events,
+            probes.json,
+            probes.clock,
+            probes.nanos),
+        new EtcdTopologyReconciler(
+            probes.etcd,
+            new Backups(
+                settings.backup(),
+                settings.pullSecrets(),
+                new KubeBackupPods(client, settings.namespace()),
+                nodes::all,
+                settings::layout,
+                events,
+                probes.json,
+                probes.clock),
+            probes.recoveryFiles::message,
+            events,
+            probes.clock),
+        new TokenSecret(client, settings.namespace(), probes.clock),
+        new Definitions(client, events, probes.json, probes.pools.isPresent()),
+        () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events)),
+        reconcileMetrics);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.mainstay.operator.runtime;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.Fetcher;
+import dev.mainstay.operator.endpoint.observe.PeerTransitions;
+import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.report.FaultTolerance;
+import dev.mainstay.operator.etcd.EtcdMemory;
+import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
+import dev.mainstay.operator.etcd.client.MetricsPort;
+import dev.mainstay.operator.pool.KnownPools;
+import dev.mainstay.operator.pool.PoolDependencies;
+import dev.mainstay.operator.pool.PoolMetrics;
+import dev.mainstay.operator.pool.cluster.Agents;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The parts of a replica that observe. They run as long as the process, also without the API. */
+final class Probes implements AutoCloseable {
+  private static final Duration STALE_AFTER = Duration.ofMinutes(3);
+
+  final LongSupplier nanos;
+  final Clock clock = Clock.systemUTC();
+  final ObjectMapper json =
+      new ObjectMapper()
+          .registerModule(new JavaTimeModule())
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+  final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  final Targets targets;
+  final EndpointObserver observer;
+  final PeerTransitions peers;
+  final Surroundings surroundings;
+  final MetricsPort etcdMetrics;
+  final EtcdWatches etcd;
+  final Supplier<String> recoveryFileProblem;
+  final RecoveryFileProblems recoveryFiles;
+  final Optional<PoolDependencies> pools;
+  final KnownPools knownPools;
+  final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+  Probes(Settings settings, LongSupplier nanos, BooleanSupplier apiReachable) {
+    this.nanos = nanos;
+    targets = new Targets(settings.stateDir(), json);
+    var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
+    observer = new EndpointObserver(settings.node(), threads, fetcher, clock, nanos);
+    peers =
+        new PeerTransitions(
+            fetcher,
+            clock,
+            threads,
+            settings.hostAddress().socket(settings.httpPort()),
+            observer::changed);
+    surroundings = new Surroundings(threads, nanos, observer::changed);
+    etcdMetrics =
+        new MetricsPort(
+            settings.etcdMetricsPort(),
+            settings.httpPort(),
+            () -> targets.token().token(),
+            threads);
+    var memory = new EtcdMemory(settings.stateDir(), json, threads);
+    recoveryFileProblem = () -> memory.recoveryFileProblem(settings.recoveryReport()) + "\n";
+    recoveryFiles =
+        new RecoveryFileProblems(
+            node ->
+                IpAddress.parse(node.address())
+                    .flatMap(
+                        at -> fetcher.text(at, settings.httpPort(), RecoveryFileProblems.PATH)),
+            threads,
+            nanos);
+    etcd =
+        new EtcdWatches(
+            watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
+            etcdMetrics,
+            apiReachable,
+            clock,
+            nanos,
+            STALE_AFTER,
+            settings.node(),
+            registry,
+            new FaultTolerance(observer, clock),
+            memory,
+            settings.httpPort());
+    var agents = new Agents(() -> targets.token().token(), threads, nanos);
+    knownPools = new KnownPools(agents);
+    pools =
+        settings
+            .pools()
+            .map(
+                on ->
+                    new PoolDependencies(
+                        on, agents, new PoolMetrics(registry), json, clock, nanos));
+  }
+
+  void watchTargets() {
+    observer.watch(targets.endpoints());
+    etcd.update(targets.etcd());
+  }
+
+  @Override
+  public void close() {
+    etcd.close();
+    etcdMetrics.close();
+    observer.close();
+  }
+}

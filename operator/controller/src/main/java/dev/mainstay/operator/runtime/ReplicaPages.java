@@ -1,0 +1,69 @@
+package dev.mainstay.operator.runtime;
+
+import dev.mainstay.operator.endpoint.report.EndpointMetrics;
+import dev.mainstay.operator.etcd.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.client.MetricsPort;
+import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.restore.RestoreScript;
+import dev.mainstay.operator.web.HtmlPage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Says which pages a replica serves. {@code session} gives null while no API server answers. */
+record ReplicaPages(
+    Settings settings, Probes probes, Readiness readiness, Supplier<@Nullable Session> session) {
+  HttpPages serve() throws IOException {
+    var endpointMetrics =
+        new EndpointMetrics(
+            probes.observer, probes.surroundings::expiries, probes.clock, probes.registry);
+    var conditionMetrics = new ConditionMetrics(probes.registry);
+    ReplicaMetrics.register(probes.registry, this::leading, () -> session.get() != null);
+    var reports =
+        new ReplicaReports(
+            settings.node(),
+            probes.clock,
+            probes.observer,
+            probes.targets,
+            probes.etcd,
+            probes.knownPools,
+            () -> session.get() != null,
+            this::leading);
+    return new HttpPages(
+            new InetSocketAddress(settings.httpPort()),
+            probes.threads,
+            probes.json,
+            probes.targets::token,
+            settings.namespace())
+        .check("/healthz", () -> true)
+        .check("/readyz", readiness::ever)
+        .open(ExcludedNodes.PATH, () -> probes.etcd.exclusions().current().map(ExcludedNodes::page))
+        .text(
+            "/metrics",
+            () -> {
+              endpointMetrics.refresh();
+              Session open = session.get();
+              conditionMetrics.refresh(
+                  open == null ? List.of() : open.inventory().endpoints(),
+                  open == null ? List.of() : open.inventory().topologies(),
+                  open == null ? List.of() : probes.knownPools.all());
+              return probes.registry.scrape();
+            })
+        .text(MetricsPort.PATH, probes.etcdMetrics::excerpt)
+        .text(RecoveryFileProblems.PATH, probes.recoveryFileProblem)
+        .text(RestoreScript.PAGE, RestoreScript::text)
+        .json("/observations", reports::observations)
+        .report(
+            "/status",
+            reports::status,
+            () -> reports.page().text(),
+            () -> HtmlPage.of(reports.page().view()));
+  }
+
+  private boolean leading() {
+    Session open = session.get();
+    return open != null && open.leading();
+  }
+}
