@@ -129,6 +129,13 @@ spec:
                     - secretRef
                     type: object
                 type: object
+              disruption:
+                description: What the operator does about planned work on the nodes.
+                properties:
+                  guard:
+                    description: "Holds the drain of a control-plane node until its loss is safe, and until the virtual IPs, etcd's leadership and the load balancers' connections have left it. The operator then moves etcd's leadership itself. The chart's value maintenance.enabled must be true."
+                    type: boolean
+                type: object
               expectations:
                 default:
                   minFaultTolerance: 1
@@ -675,6 +682,130 @@ spec:
                   allowed:
                     description: "Whether any one node, whichever it is, may be taken down now."
                     type: boolean
+                  guard:
+                    description: The drain guard; only with spec.disruption.guard.
+                    properties:
+                      gone:
+                        description: Cordoned nodes without a running guard pod. They count as switched off.
+                        items:
+                          properties:
+                            bootID:
+                              description: Its boot id when it lost its guard pod.
+                              maxLength: 64
+                              type: string
+                            node:
+                              description: Name of the node.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - bootID
+                          - node
+                          type: object
+                        maxItems: 64
+                        type: array
+                      guarded:
+                        description: Nodes whose drain has to wait for the operator.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                      leaderMoves:
+                        description: "The last moves of etcd's leadership that the operator asked for, oldest first. They do not count as LeaderChurn."
+                        items:
+                          properties:
+                            term:
+                              description: Raft term of the leader that was asked to hand over.
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: integer
+                            time:
+                              description: When it was first asked.
+                              maxLength: 40
+                              type: string
+                          required:
+                          - term
+                          - time
+                          type: object
+                        maxItems: 16
+                        type: array
+                      message:
+                        description: The state in words.
+                        maxLength: 1024
+                        type: string
+                      permit:
+                        description: The one node that may be drained now.
+                        properties:
+                          bootID:
+                            description: Its boot id when it got the permit.
+                            maxLength: 64
+                            type: string
+                          node:
+                            description: Name of the node.
+                            maxLength: 253
+                            type: string
+                          nodeUID:
+                            description: UID of its Node object.
+                            maxLength: 64
+                            type: string
+                          since:
+                            description: When it got the permit.
+                            maxLength: 40
+                            type: string
+                          step:
+                            description: "MovingLeader, MovingTraffic, or Released once the drain can end."
+                            maxLength: 64
+                            type: string
+                        required:
+                        - bootID
+                        - node
+                        - nodeUID
+                        - since
+                        - step
+                        type: object
+                      reason:
+                        description: The state in one word; docs/etcd-conditions.md lists them.
+                        maxLength: 64
+                        type: string
+                      unguarded:
+                        description: Nodes whose drain nothing would hold back now.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                      waiting:
+                        description: Drains that have begun and cannot end yet.
+                        items:
+                          properties:
+                            message:
+                              description: "What it waits for, and what to do."
+                              maxLength: 1024
+                              type: string
+                            node:
+                              description: Name of the node.
+                              maxLength: 253
+                              type: string
+                            reason:
+                              description: "What it waits for, in one word."
+                              maxLength: 64
+                              type: string
+                            since:
+                              description: When the drain was first seen.
+                              maxLength: 40
+                              type: string
+                          required:
+                          - message
+                          - node
+                          - reason
+                          - since
+                          type: object
+                        maxItems: 64
+                        type: array
+                    required:
+                    - message
+                    - reason
+                    type: object
                   message:
                     description: The answer in words.
                     maxLength: 1024

@@ -47,7 +47,9 @@ public record EtcdTopologySpec(
     @JsonPropertyDescription(
             "Takes backups, and proves each by restoring it: docs/backup.md. The chart's value"
                 + " backup.enabled must be true.")
-        @Nullable BackupSpec backup) {
+        @Nullable BackupSpec backup,
+    @JsonPropertyDescription("What the operator does about planned work on the nodes.")
+        @Nullable Disruption disruption) {
 
   public EtcdTopologySpec {
     topology = topology == null ? Topology.Stacked : topology;
@@ -68,6 +70,33 @@ public record EtcdTopologySpec(
       boolean paused) {
     this(topology, stacked, external, probe, expectations, actions, paused, null);
   }
+
+  /** Without the drain guard. */
+  public EtcdTopologySpec(
+      Topology topology,
+      Stacked stacked,
+      @Nullable External external,
+      Probe probe,
+      Expectations expectations,
+      Actions actions,
+      boolean paused,
+      @Nullable BackupSpec backup) {
+    this(topology, stacked, external, probe, expectations, actions, paused, backup, null);
+  }
+
+  /** Whether {@code disruption.guard} is true. */
+  public boolean guardsDrains() {
+    return disruption != null && disruption.guard();
+  }
+
+  /** What the operator does about planned work on the nodes. */
+  public record Disruption(
+      @JsonPropertyDescription(
+              "Holds the drain of a control-plane node until its loss is safe, and until the"
+                  + " virtual IPs, etcd's leadership and the load balancers' connections have left"
+                  + " it. The operator then moves etcd's leadership itself. The chart's value"
+                  + " maintenance.enabled must be true.")
+          boolean guard) {}
 
   /** Where etcd's members run. */
   public enum Topology {
@@ -203,7 +232,7 @@ public record EtcdTopologySpec(
     }
   }
 
-  /** Whether the operator also recommends actions. It never changes etcd itself. */
+  /** Whether the operator also recommends actions. It carries none of them out. */
   public record Actions(
       @Default("Observe")
           @JsonPropertyDescription(

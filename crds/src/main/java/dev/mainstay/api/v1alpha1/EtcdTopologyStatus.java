@@ -139,6 +139,35 @@ public record EtcdTopologyStatus(
         backups);
   }
 
+  /** Returns a copy with this answer about the nodes that may be taken down. */
+  public EtcdTopologyStatus withDisruption(@Nullable Disruption answer) {
+    return new EtcdTopologyStatus(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        answer,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup);
+  }
+
+  /** The field {@code disruption.guard}; null if either is absent. */
+  public @Nullable GuardStatus drainGuard() {
+    return disruption == null ? null : disruption.guard();
+  }
+
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
       @Nullable List<PlannedAction> actions, @Nullable RecoveryPlan recovery) {
@@ -257,14 +286,31 @@ public record EtcdTopologyStatus(
           @JsonPropertyDescription(
               "Do not use the answer after this time. It passes if the status cannot be written, for"
                   + " example because the database is full.")
-          @Nullable String validUntil) {
+          @Nullable String validUntil,
+      @JsonPropertyDescription("The drain guard; only with spec.disruption.guard.")
+          @Nullable GuardStatus guard) {
+    /** Without the drain guard. */
+    public Disruption(
+        boolean allowed,
+        List<String> nodes,
+        String reason,
+        String message,
+        @Nullable String validUntil) {
+      this(allowed, nodes, reason, message, validUntil, null);
+    }
+
     /** An answer without a time. */
     public Disruption(boolean allowed, List<String> nodes, String reason, String message) {
       this(allowed, nodes, reason, message, null);
     }
 
+    /** Returns a copy with this state of the drain guard. */
+    public Disruption withGuard(@Nullable GuardStatus state) {
+      return new Disruption(allowed, nodes, reason, message, validUntil, state);
+    }
+
     Disruption withoutReadings() {
-      return new Disruption(allowed, nodes, reason, message);
+      return new Disruption(allowed, nodes, reason, message, null, guard);
     }
   }
 

@@ -1,0 +1,103 @@
+package dev.mainstay.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the drain guard. A replica that becomes the leader continues from it. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record GuardStatus(
+    @Required
+        @Size(max = 64)
+        @JsonInclude
+        @JsonPropertyDescription("The state in one word; docs/etcd-conditions.md lists them.")
+        String reason,
+    @Required @Size(max = 1024) @JsonInclude @JsonPropertyDescription("The state in words.")
+        String message,
+    @Size(max = 64) @JsonPropertyDescription("Nodes whose drain has to wait for the operator.")
+        List<@Size(max = 253) String> guarded,
+    @Size(max = 64) @JsonPropertyDescription("Nodes whose drain nothing would hold back now.")
+        List<@Size(max = 253) String> unguarded,
+    @JsonPropertyDescription("The one node that may be drained now.") @Nullable Permit permit,
+    @Size(max = 64) @JsonPropertyDescription("Drains that have begun and cannot end yet.")
+        List<Waiting> waiting,
+    @Size(max = 64)
+        @JsonPropertyDescription(
+            "Cordoned nodes without a running guard pod. They count as switched off.")
+        List<Gone> gone,
+    @Size(max = GuardStatus.MAX_MOVES)
+        @JsonPropertyDescription(
+            "The last moves of etcd's leadership that the operator asked for, oldest first. They"
+                + " do not count as LeaderChurn.")
+        List<LeaderMove> leaderMoves) {
+  static final int MAX_MOVES = 16;
+
+  public GuardStatus {
+    guarded = guarded == null ? List.of() : List.copyOf(guarded);
+    unguarded = unguarded == null ? List.of() : List.copyOf(unguarded);
+    waiting = waiting == null ? List.of() : List.copyOf(waiting);
+    gone = gone == null ? List.of() : List.copyOf(gone);
+    leaderMoves = leaderMoves == null ? List.of() : List.copyOf(leaderMoves);
+  }
+
+  /** Notes that the leader of this raft term is asked to hand over, unless that is noted. */
+  public GuardStatus withLeaderMove(long term, Instant now) {
+    if (!leaderMoves.isEmpty() && leaderMoves.getLast().term() == term) {
+      return this;
+    }
+    List<LeaderMove> all = new ArrayList<>(leaderMoves);
+    all.add(new LeaderMove(term, now.truncatedTo(ChronoUnit.SECONDS).toString()));
+    List<LeaderMove> kept = all.subList(Math.max(0, all.size() - MAX_MOVES), all.size());
+    return new GuardStatus(reason, message, guarded, unguarded, permit, waiting, gone, kept);
+  }
+
+  /** The right of one node to be drained and taken down. */
+  public record Permit(
+      @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
+      @Required @Size(max = 64) @JsonPropertyDescription("UID of its Node object.") String nodeUID,
+      @Required @Size(max = 64) @JsonPropertyDescription("Its boot id when it got the permit.")
+          String bootID,
+      @Required @Size(max = 40) @JsonPropertyDescription("When it got the permit.") String since,
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription(
+              "MovingLeader, MovingTraffic, or Released once the drain can end.")
+          String step) {
+    public static final String MOVING_LEADER = "MovingLeader";
+    public static final String MOVING_TRAFFIC = "MovingTraffic";
+    public static final String RELEASED = "Released";
+  }
+
+  /** A drain that the guard holds back. */
+  public record Waiting(
+      @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the drain was first seen.")
+          String since,
+      @Required @Size(max = 64) @JsonPropertyDescription("What it waits for, in one word.")
+          String reason,
+      @Required @Size(max = 1024) @JsonPropertyDescription("What it waits for, and what to do.")
+          String message) {}
+
+  /** A node that may be switched off at any moment. */
+  public record Gone(
+      @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
+      @Required @Size(max = 64) @JsonPropertyDescription("Its boot id when it lost its guard pod.")
+          String bootID) {}
+
+  /** One request to etcd's leader to hand over. */
+  public record LeaderMove(
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Raft term of the leader that was asked to hand over.")
+          long term,
+      @Required @Size(max = 40) @JsonPropertyDescription("When it was first asked.") String time) {}
+}
