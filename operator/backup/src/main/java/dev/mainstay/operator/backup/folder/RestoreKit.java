@@ -16,8 +16,21 @@ public final class RestoreKit {
 
   private RestoreKit() {}
 
-  /** Replaces the node's tools. The caller knows that these have restored a backup. */
-  public static void installTools(Path folder, Path programs) throws IOException {
+  /** Only tools that have restored a backup replace the node's. A node without tools takes any. */
+  public static void install(Path folder, Path programs, BackupOrder order, boolean toolsAreProven)
+      throws IOException {
+    boolean hasTools =
+        Files.exists(folder.resolve("bin/etcdctl")) || Files.exists(folder.resolve("bin/etcdutl"));
+    if (toolsAreProven || !hasTools) {
+      installTools(folder, programs);
+    }
+    DurableFiles.write(
+        folder.resolve("cluster.info"), clusterInfo(order).getBytes(UTF_8), DurableFiles.PRIVATE);
+    DurableFiles.write(
+        folder.resolve("restore"), RestoreScript.text().getBytes(UTF_8), DurableFiles.EXECUTABLE);
+  }
+
+  private static void installTools(Path folder, Path programs) throws IOException {
     var bin = Files.createDirectories(folder.resolve("bin"));
     DurableFiles.chmod(bin, DurableFiles.EXECUTABLE);
     // In this order, a pod that is killed in between leaves a program that restores.
@@ -31,18 +44,6 @@ public final class RestoreKit {
       // The script would prefer it, although it belongs to another version of etcd.
       Files.deleteIfExists(bin.resolve("etcdutl"));
     }
-  }
-
-  /** Writes the script and the members. A node without any tools also gets unproven ones. */
-  public static void install(Path folder, Path programs, BackupOrder order) throws IOException {
-    if (!Files.exists(folder.resolve("bin/etcdctl"))
-        && !Files.exists(folder.resolve("bin/etcdutl"))) {
-      installTools(folder, programs);
-    }
-    DurableFiles.write(
-        folder.resolve("cluster.info"), clusterInfo(order).getBytes(UTF_8), DurableFiles.PRIVATE);
-    DurableFiles.write(
-        folder.resolve("restore"), RestoreScript.text().getBytes(UTF_8), DurableFiles.EXECUTABLE);
   }
 
   private static String clusterInfo(BackupOrder order) {

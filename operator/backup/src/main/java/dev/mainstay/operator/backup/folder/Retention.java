@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
+import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,10 @@ public record Retention(int keep, int keepDays, Instant now) {
     FUTURE,
     RECENT,
     SPARED
+  }
+
+  public static Retention of(BackupOrder order, Instant now) {
+    return new Retention(order.keep(), order.keepDays(), now);
   }
 
   /** The backups that nothing keeps, now that {@code justMade} is proven. */

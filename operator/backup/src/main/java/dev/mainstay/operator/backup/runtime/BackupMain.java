@@ -54,7 +54,8 @@ public final class BackupMain {
       var order = order(environment);
       return new BackupRun(pod(environment), order).run();
     } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
-      return new TakeResult(unexpected(Cause.SAVE_FAILED, e), null, 0, null, null, null);
+      return new TakeResult(
+          unexpected(Cause.SAVE_FAILED, e), null, 0, null, null, null, null, null, false);
     }
   }
 

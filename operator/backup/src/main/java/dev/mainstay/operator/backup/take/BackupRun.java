@@ -80,10 +80,7 @@ public final class BackupRun {
   private @Nullable BackupFailure installKit(boolean toolsAreProven) {
     var folders = pod.folders();
     try {
-      RestoreKit.install(folders.backups(), folders.programs(), order);
-      if (toolsAreProven) {
-        RestoreKit.installTools(folders.backups(), folders.programs());
-      }
+      RestoreKit.install(folders.backups(), folders.programs(), order, toolsAreProven);
       pod.log().accept("The restore script and its tools are in " + folders.hostPath());
       return null;
     } catch (IOException e) {

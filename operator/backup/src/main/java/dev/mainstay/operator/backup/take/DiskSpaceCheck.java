@@ -31,7 +31,7 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
           "the pod's scratch folder",
           "Free space on the kubelet's disk.");
     }
-    var expendable = retention().expendable(folder.stored());
+    var expendable = Retention.of(order, pod.clock().instant()).expendable(folder.stored());
     long needed = disk.neededForBackup(databaseBytes, expendable);
     delete(disk.toReach(needed, expendable).orElse(List.of()));
     require(disk(), needed, databaseBytes, pod.folders().hostPath(), REMEDY);
@@ -39,19 +39,18 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
 
   /** Thins the history on a filling disk. A pod without a new backup does so only if it helps. */
   void trimHistory() throws IOException {
+    if (order.keepDays() == 0) {
+      return;
+    }
     var stored = folder.stored();
-    if (order.keepDays() == 0 || stored.isEmpty()) {
+    if (stored.isEmpty()) {
       return;
     }
     var disk = disk();
-    var additional = retention().additional(stored);
+    var additional = Retention.of(order, pod.clock().instant()).additional(stored);
     delete(
         disk.toReach(disk.neededForHistory(stored.getLast().bytes()), additional)
             .orElse(order.snapshot() == null ? List.of() : additional));
-  }
-
-  Retention retention() {
-    return new Retention(order.keep(), order.keepDays(), pod.clock().instant());
   }
 
   private DiskSpace disk() {

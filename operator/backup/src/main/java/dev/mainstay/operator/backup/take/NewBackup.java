@@ -4,6 +4,7 @@ import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.BackupInfo;
+import dev.mainstay.operator.backup.folder.Retention;
 import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.backup.offsite.ClusterKeys;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
@@ -43,8 +44,7 @@ final class NewBackup {
       requireCluster(from.witnessUrl(), before.clusterId());
       // After a linearizable read, the source has applied everything that the witness has counted.
       source.count(0);
-      var space = new DiskSpaceCheck(pod, order, folder);
-      space.makeRoom(status.databaseBytes());
+      new DiskSpaceCheck(pod, order, folder).makeRoom(status.databaseBytes());
 
       var slot = folder.freeSlot(pod.clock().instant(), order.node());
       var draft = folder.draft(slot.name());
@@ -83,7 +83,7 @@ final class NewBackup {
               order.requested()));
       pod.log()
           .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
-      folder.prune(slot.name(), space.retention());
+      folder.prune(slot.name(), Retention.of(order, pod.clock().instant()));
       return proof;
     } catch (IOException e) {
       throw DiskSpaceCheck.explain(

@@ -54,7 +54,18 @@ final class NodeFixture {
 
   static BackupOrder order(boolean stacked, boolean keys) {
     return new BackupOrder(
-        "main", "cp-1", stacked, "0123456789abcdef", List.of(), 2, null, true, keys);
+        "main",
+        "cp-1",
+        stacked,
+        "0123456789abcdef",
+        List.of(),
+        2,
+        null,
+        true,
+        keys,
+        0,
+        false,
+        List.of());
   }
 
   void apiServerHas(String arguments) throws IOException {

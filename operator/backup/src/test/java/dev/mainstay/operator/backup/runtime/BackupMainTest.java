@@ -50,7 +50,8 @@ class BackupMainTest {
             "n".repeat(222), "time", "m".repeat(200), 1, 1, 1, "0".repeat(64), 1, 1, 1, 1);
 
     // When
-    var json = Messages.encode(new TakeResult(failure, backup, 1, null, null, failure));
+    var json =
+        Messages.encode(new TakeResult(failure, backup, 1, null, null, failure, null, null, false));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);

@@ -214,7 +214,10 @@ class BackupRunFaultsTest {
                 2,
                 order.snapshot(),
                 true,
-                false));
+                false,
+                0,
+                false,
+                List.of()));
 
     // Then
     assertThat(result.failure().cause()).isEqualTo(Cause.SAVE_FAILED);

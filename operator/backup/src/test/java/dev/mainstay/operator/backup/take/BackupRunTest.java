@@ -138,7 +138,10 @@ class BackupRunTest {
             2,
             new BackupOrder.Snapshot(name, etcd.url(0), etcd.url(0), null),
             false,
-            false);
+            false,
+            0,
+            false,
+            List.of());
 
     // When
     var result = node.take(order);
@@ -212,7 +215,9 @@ class BackupRunTest {
   @Test
   void installsOnlyToolsThatDiffer() throws Exception {
     // Given an earlier pod, and then a proven image without etcdutl
-    var order = new BackupOrder("main", "cp-1", false, "0", List.of(), 2, null, false, false);
+    var order =
+        new BackupOrder(
+            "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, List.of());
     node.take(order);
     var restore = node.backups.resolve("restore");
     var inode = Files.getAttribute(restore, "unix:ino");
@@ -224,7 +229,8 @@ class BackupRunTest {
     var result = node.take(FakeNode.visit(List.of(tools)));
 
     // Then
-    assertThat(result).isEqualTo(new TakeResult(null, null, 0, null, null, null));
+    assertThat(result)
+        .isEqualTo(new TakeResult(null, null, 0, null, null, null, null, null, false));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,23 +18,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A node with working tools gets the programs of another of kubeadm's images of etcd. */
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
-class EtcdImagesTest {
-  private static LiveEtcd etcd;
+class EtcdImagesTest extends WithLiveEtcd {
   @TempDir Path folder;
   private FakeNode node;
-
-  @BeforeAll
-  static void startEtcd(@TempDir Path data) throws IOException {
-    etcd = new LiveEtcd(data, 1);
-    etcd.ready();
-  }
-
-  @AfterAll
-  static void stopEtcd() {
-    if (etcd != null) {
-      etcd.close();
-    }
-  }
 
   @BeforeEach
   void createNode() throws IOException {
@@ -52,7 +36,7 @@ class EtcdImagesTest {
     assertOldTools(leader);
 
     // When
-    var result = node.take(FakeNode.order(etcd));
+    var result = node.take(FakeNode.order(etcd()));
     leader.take(FakeNode.visit(List.of(result.provenTools())));
 
     // Then
@@ -73,7 +57,7 @@ class EtcdImagesTest {
             .formatted(LabPrograms.path("etcdutl"), LabPrograms.path("etcdctl")));
 
     // When, Then
-    assertThat(node.take(FakeNode.order(etcd)).failure()).isNull();
+    assertThat(node.take(FakeNode.order(etcd())).failure()).isNull();
     assertInstalled(node, "etcdctl");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();
   }
@@ -85,7 +69,7 @@ class EtcdImagesTest {
     Files.delete(node.programs.resolve("etcdutl"));
 
     // When
-    var result = node.take(FakeNode.order(etcd));
+    var result = node.take(FakeNode.order(etcd()));
 
     // Then
     assertOldTools(node);
@@ -100,7 +84,7 @@ class EtcdImagesTest {
     node.script("etcdutl", "exit 1");
 
     // When
-    var result = node.take(FakeNode.order(etcd));
+    var result = node.take(FakeNode.order(etcd()));
 
     // Then
     assertOldTools(node);

@@ -112,7 +112,10 @@ final class FakeNode {
         2,
         snapshot,
         false,
-        false);
+        false,
+        0,
+        false,
+        List.of());
   }
 
   /** The order of a pod that takes no backup. */

@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,24 +25,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Which files a pod leaves on its node. Each older backup takes 1 % of the disk. */
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
-class HistoryTest {
+class HistoryTest extends WithLiveEtcd {
   private static final long PERCENT = 1L << 30;
 
-  private static LiveEtcd etcd;
   private FakeNode node;
-
-  @BeforeAll
-  static void startEtcd(@TempDir Path folder) throws IOException {
-    etcd = new LiveEtcd(folder, 1);
-    etcd.ready();
-  }
-
-  @AfterAll
-  static void stopEtcd() {
-    if (etcd != null) {
-      etcd.close();
-    }
-  }
 
   @BeforeEach
   void createNode(@TempDir Path folder) throws IOException {
@@ -206,8 +190,8 @@ class HistoryTest {
     return Stream.of(node.backups.toFile().listFiles((_, name) -> name.endsWith(".db")));
   }
 
-  private static BackupOrder order(int keep, int keepDays, boolean requested) throws IOException {
-    var usual = FakeNode.order(etcd);
+  private BackupOrder order(int keep, int keepDays, boolean requested) throws IOException {
+    var usual = FakeNode.order(etcd());
     return new BackupOrder(
         "main",
         "cp-1",

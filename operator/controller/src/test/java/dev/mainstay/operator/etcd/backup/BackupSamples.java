@@ -38,12 +38,14 @@ public final class BackupSamples {
   /** With one backup, which is also off-site. */
   public static BackupStatus status(String node, Instant time) {
     ProvenBackup backup = proven(node, time);
-    var order = new BackupOrder("main", node, true, "c1", List.of(), 8, null, true, true);
+    var order =
+        new BackupOrder(
+            "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of());
     var outcome =
         new Outcome(
             new Task(order, "bucket", null, false, 0),
             backup.time(),
-            new TakeResult(null, backup, 1, null, null, null),
+            new TakeResult(null, backup, 1, null, null, null, null, null, false),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);

@@ -37,22 +37,6 @@ public record BackupOrder(
     provenTools = provenTools == null ? List.of() : provenTools;
   }
 
-  /** Without older backups and proven tools. */
-  public BackupOrder(
-      String topology,
-      String node,
-      boolean stacked,
-      String clusterId,
-      List<Peer> members,
-      int keep,
-      @Nullable Snapshot snapshot,
-      boolean offsite,
-      boolean keys) {
-    this(
-        topology, node, stacked, clusterId, members, keep, snapshot, offsite, keys, 0, false,
-        List.of());
-  }
-
   /** A member of etcd with its first peer URL. */
   public record Peer(String name, String url) {}
 

@@ -24,16 +24,4 @@ public record TakeResult(
     @Nullable BackupFailure sealFailure,
     @Nullable String oldestTime,
     @Nullable String provenTools,
-    boolean cannotRestore) {
-
-  /** Without the oldest backup and the tools. */
-  public TakeResult(
-      @Nullable BackupFailure failure,
-      @Nullable ProvenBackup newest,
-      int count,
-      @Nullable KeyHash hash,
-      @Nullable Boolean membersAgree,
-      @Nullable BackupFailure sealFailure) {
-    this(failure, newest, count, hash, membersAgree, sealFailure, null, null, false);
-  }
-}
+    boolean cannotRestore) {}
