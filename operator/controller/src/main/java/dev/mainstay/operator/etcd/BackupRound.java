@@ -134,7 +134,14 @@ final class BackupRound {
         known
             ? reader.outcome(pod, task, !cluster.ready().contains(task.node()), now)
             : Optional.empty();
-    if (outcome.isPresent()) {
+    boolean evicted = pod.getMetadata().getDeletionTimestamp() != null;
+    if (evicted && outcome.map(Outcome::broken).isPresent()) {
+      // A drain is no failure. The next pod does what this one has not finished.
+      if (!recorded && outcome.get().taken() != null) {
+        status = BackupLedger.afterTake(status, outcome.get());
+      }
+      end(pod);
+    } else if (outcome.isPresent()) {
       String answered = Objects.equals(task.request(), request()) ? task.request() : null;
       status =
           recorded

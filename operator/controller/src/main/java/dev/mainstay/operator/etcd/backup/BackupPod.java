@@ -122,7 +122,7 @@ public record BackupPod(
             new OwnerReference(
                 "mainstay.dev/v1alpha1",
                 null,
-                null,
+                true, // kubectl drain refuses a pod without a controller
                 "EtcdTopology",
                 topology.getName(),
                 topology.getUid()))

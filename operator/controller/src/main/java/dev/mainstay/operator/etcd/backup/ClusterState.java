@@ -7,8 +7,10 @@ import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId empty while it is not known
  * @param nodes all that should have the restore script
  * @param ready those of them on which a pod can start
+ * @param cordoned nodes that may be drained soon
  * @param obstacle why no backup may be taken now; null if one may
  * @param voterMissing whether every remaining voter is needed for each write, or may be soon
  */
@@ -27,6 +30,7 @@ public record ClusterState(
     List<BackupOrder.Peer> members,
     List<String> nodes,
     List<String> ready,
+    Set<String> cordoned,
     List<Source> sources,
     @Nullable String obstacle,
     boolean voterMissing) {
@@ -34,19 +38,21 @@ public record ClusterState(
   /** Without a current observation of etcd. */
   public static final ClusterState UNKNOWN =
       new ClusterState(
-          "", List.of(), List.of(), List.of(), List.of(), "etcd is not observed", false);
+          "", List.of(), List.of(), List.of(), Set.of(), List.of(), "etcd is not observed", false);
 
   /** {@code all}: the Nodes of the cluster; asked only for an external etcd. */
   public static ClusterState of(
       EtcdTopologySpec spec, EtcdObservation seen, Supplier<List<Node>> all) {
     Assessment latest = seen.view().latest();
     Map<String, Boolean> nodes = new TreeMap<>();
+    Set<String> cordoned = new HashSet<>(seen.view().cordons().nodes());
     if (spec.external() == null) {
       latest.nodes().forEach(node -> nodes.put(node.name(), node.ready()));
     } else {
       all.get().stream()
           .filter(n -> n.matches(Map.of()))
           .forEach(n -> nodes.put(n.name(), n.ready()));
+      all.get().stream().filter(Node::cordoned).forEach(n -> cordoned.add(n.name()));
     }
     List<String> names = nodes.keySet().stream().limit(64).toList(); // the limit of the status
     long id = latest.membership().clusterId();
@@ -58,6 +64,7 @@ public record ClusterState(
             .toList(),
         names,
         names.stream().filter(name -> nodes.getOrDefault(name, false)).toList(),
+        cordoned,
         Source.of(spec, seen),
         obstacle(latest),
         latest.participating() < latest.membership().voters());

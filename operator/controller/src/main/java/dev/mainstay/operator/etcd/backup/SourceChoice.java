@@ -14,7 +14,7 @@ record SourceChoice(boolean stacked, BackupStatus status, ClusterState cluster, 
 
   /**
    * The followers take turns, so that the copies spread. While backups fail, every member gets its
-   * turn, the leader last.
+   * turn: the leader after the followers, and those on cordoned nodes last.
    */
   Optional<Source> source() {
     String used =
@@ -25,7 +25,8 @@ record SourceChoice(boolean stacked, BackupStatus status, ClusterState cluster, 
         cluster.sources().stream()
             .filter(source -> node(source).isPresent())
             .sorted(
-                Comparator.comparing(Source::leader)
+                Comparator.comparing((Source source) -> cordoned(node(source).orElseThrow()))
+                    .thenComparing(Source::leader)
                     .thenComparing(Source::slow)
                     .thenComparing(leastRecent)
                     .thenComparing(source -> source.member().equals(used)))
@@ -50,7 +51,13 @@ record SourceChoice(boolean stacked, BackupStatus status, ClusterState cluster, 
   Optional<String> node(Source source) {
     return cluster.ready().stream()
         .filter(node -> !stacked || node.equals(source.node()))
-        .min(Comparator.comparing(this::attempt));
+        .min(
+            Comparator.comparing((String node) -> status.failure() == null && cordoned(node))
+                .thenComparing(this::attempt));
+  }
+
+  private boolean cordoned(String node) {
+    return cluster.cordoned().contains(node);
   }
 
   private Instant attempt(String node) {
