@@ -230,6 +230,12 @@ final class BackupRound {
     if (uploading != null) {
       pod.getMetadata().setName(BackupPod.localName(topology.getMetadata()));
     }
-    return backups.pods().create(pod).map(why -> "the API server has refused the pod: " + why);
+    Optional<String> refusal = backups.pods().create(pod);
+    if (refusal.isPresent()) {
+      // A quota or a policy may forbid the priority class, which only a full disk needs.
+      pod.getSpec().setPriorityClassName(null);
+      refusal = backups.pods().create(pod);
+    }
+    return refusal.map(why -> "the API server has refused the pod: " + why);
   }
 }

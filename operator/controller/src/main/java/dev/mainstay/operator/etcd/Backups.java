@@ -13,6 +13,7 @@ import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.backup.ClusterState;
+import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The backups' part of a reconcile: it reads the pod, starts the next one, and adds the result to
- * the status. It remembers nothing, so the operator may be killed at any step. A pod is deleted
- * only after its result was written.
+ * the status. The operator may be killed at any step, because a pod is deleted only after its
+ * result was written.
  *
  * @param settings null if the chart does not allow backups
  */
@@ -42,10 +43,24 @@ public record Backups(
     Supplier<Layout> layout,
     EventRecorder events,
     ObjectMapper json,
-    Clock clock) {
+    Clock clock,
+    UnwrittenStatus unwritten) {
 
   private static final Set<String> TYPES =
       Set.of(ConditionType.BACKUP_CURRENT.text(), ConditionType.BACKUP_RESTORABLE.text());
+
+  /** For a process that has just started. */
+  public Backups(
+      @Nullable BackupSettings settings,
+      List<String> pullSecrets,
+      BackupPods pods,
+      Supplier<List<Node>> nodes,
+      Supplier<Layout> layout,
+      EventRecorder events,
+      ObjectMapper json,
+      Clock clock) {
+    this(settings, pullSecrets, pods, nodes, layout, events, json, clock, new UnwrittenStatus());
+  }
 
   /**
    * The status with its backups.
@@ -68,7 +83,8 @@ public record Backups(
     if (settings == null || refusal.isPresent()) {
       return new Step(with(topology, status, null, refusal.orElseThrow()), false, stop);
     }
-    String folder = settings.folder(topology.getMetadata().getName(), topology.getSpec());
+    String name = topology.getMetadata().getName();
+    String folder = settings.folder(name, topology.getSpec());
     var round =
         new BackupRound(
             this,
@@ -77,13 +93,20 @@ public record Backups(
             settings,
             seen.map(s -> ClusterState.of(topology.getSpec(), s, nodes))
                 .orElse(ClusterState.UNKNOWN),
-            before != null && folder.equals(before.folder()) ? before : BackupLedger.empty(folder));
+            before != null && folder.equals(before.folder())
+                ? unwritten.complete(name, before)
+                : BackupLedger.empty(folder));
     round.run();
     BackupPlanner plan = round.planner();
     return new Step(
-        with(topology, status, plan.status(), BackupConditions.of(plan)),
+        with(
+            topology,
+            status,
+            UnwrittenStatus.writable(spec, plan.status()),
+            BackupConditions.of(plan)),
         round.busy() || (plan.requested() && plan.obstacle().isEmpty()),
         () -> {
+          unwritten.remember(name, plan.status());
           round.ended().forEach(pods::delete);
           warn(topology, before == null ? null : before.failure(), plan.status().failure());
           warn(

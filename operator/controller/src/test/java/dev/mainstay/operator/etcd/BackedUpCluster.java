@@ -28,7 +28,7 @@ final class BackedUpCluster implements EventRecorder {
   final FakeBackupPods pods = new FakeBackupPods(prober.time);
   final List<String> warnings = new ArrayList<>();
   @Nullable BackupSettings settings = BackupSamples.SETTINGS;
-  @Nullable BackupSpec spec = new BackupSpec(15, 8, null);
+  @Nullable BackupSpec spec = new BackupSpec(15, 8, null, 7);
   @Nullable String request;
   @Nullable EtcdTopologyStatus stored;
   Layout layout = Layout.KUBEADM;
@@ -39,9 +39,11 @@ final class BackedUpCluster implements EventRecorder {
   boolean killedBeforeWrite;
 
   boolean killedAfterWrite;
+  boolean sameProcess;
+  private @Nullable Backups backups;
 
   BackedUpCluster withStore(String secret) {
-    spec = new BackupSpec(15, 8, new BackupSpec.Offsite(new EtcdTopologySpec.SecretRef(secret)));
+    spec = new BackupSpec(15, 8, new BackupSpec.Offsite(new EtcdTopologySpec.SecretRef(secret)), 7);
     return this;
   }
 
@@ -52,7 +54,7 @@ final class BackedUpCluster implements EventRecorder {
     return this;
   }
 
-  /** Ten seconds, and a reconcile by a new process. */
+  /** Ten seconds, and a reconcile, by default in a new process. */
   void step() {
     prober.rounds(5);
     if (kubeletWorks) {
@@ -62,16 +64,18 @@ final class BackedUpCluster implements EventRecorder {
     topology.getMetadata().setUid("0123456789");
     topology.getMetadata().setAnnotations(request == null ? null : Map.of(Labels.BACKUP, request));
     topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, false, spec));
-    var backups =
-        new Backups(
-            settings,
-            List.of(),
-            pods,
-            () -> nodes,
-            () -> layout,
-            this,
-            new ObjectMapper(),
-            prober.time);
+    if (backups == null || !sameProcess) {
+      backups =
+          new Backups(
+              settings,
+              List.of(),
+              pods,
+              () -> nodes,
+              () -> layout,
+              this,
+              new ObjectMapper(),
+              prober.time);
+    }
     var _ =
         new EtcdTopologyReconciler(prober, backups, _ -> Optional.empty(), this, prober.time)
             .reconcile(topology, this::write);

@@ -34,6 +34,7 @@ final class FakeBackupPods implements BackupPods {
   @Nullable Pod pod;
   @Nullable Pod second;
   boolean slowUpload;
+  boolean refusesPriority;
   List<String> fullNodes = List.of();
   List<String> imagesWithoutEtcdutl = List.of();
   @Nullable String refusal;
@@ -143,6 +144,9 @@ final class FakeBackupPods implements BackupPods {
     String name = wanted.getMetadata().getName();
     assertThat(get(name)).as("the pod before").isEmpty();
     assertThat(second).as("the second pod").isNull();
+    if (refusesPriority && wanted.getSpec().getPriorityClassName() != null) {
+      return Optional.of("insufficient quota to match these scopes");
+    }
     if (refusal == null) {
       wanted
           .getMetadata()
