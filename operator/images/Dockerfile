@@ -109,6 +109,7 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay
  && train /app/mainstay-agent.aot "$AGENT_OPTIONS" \
       /opt/java/bin/java -cp /app/mainstay-agent.jar dev.mainstay.operator.agent.runtime.AgentMain \
  && echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-agent.jar" >/app/agent.options
+RUN /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.protocol.restore.RestoreScript /app/restore
 
 FROM $BASE AS packages
 COPY ca-certificates.crt /tmp/ca-certificates.crt
@@ -138,6 +139,7 @@ COPY --from=training /app/lib /app/lib
 COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/
 # With a lib/ of its own, which operator and agent do not load.
 COPY backup /app/backup
+COPY --from=training /app/restore /app/backup/
 # As JDK_JAVA_OPTIONS, so that every option is its own whatever a manifest quotes, and one may be
 # replaced without a new image. The agent's container replaces all of them.
 ARG JVM_OPTIONS

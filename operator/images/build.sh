@@ -30,7 +30,6 @@ cp "$agent" "$staged/mainstay-agent.jar"
 mkdir "$staged/backup"
 cp -r "$here/../backup/target/unchecked/lib" "$staged/backup/lib"
 cp "$backup" "$staged/backup/mainstay-backup.jar"
-cat "$here"/../protocol/src/main/resources/dev/mainstay/operator/protocol/restore/*.sh >"$staged/backup/restore"
 # What the training is made of; it is compiled in the build and stays out of the image.
 tests=$here/../controller/src/test training=$staged/training/src/test
 mkdir -p "$training/java" "$training/resources"

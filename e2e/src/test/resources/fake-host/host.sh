@@ -38,10 +38,9 @@ macos() {
 sources() {
   local tests=operator/controller/src/test/java/dev/mainstay/operator
   local shared=operator/protocol/src/test/java/dev/mainstay/operator/testing
-  local restore=operator/protocol/src/main/resources/dev/mainstay/operator/protocol/restore
   mkdir -p .mvn {crds,operator/{agent,backup,controller}}/src/main $tests/{training,etcd/client}
-  mkdir -p operator/controller/src/test/resources/etcd-tls $shared $restore
-  touch {.,crds,operator/{agent,backup,controller}}/pom.xml $tests/training/Run.java $shared/FreePorts.java $restore/01.sh
+  mkdir -p operator/controller/src/test/resources/etcd-tls $shared
+  touch {.,crds,operator/{agent,backup,controller}}/pom.xml $tests/training/Run.java $shared/FreePorts.java
   touch $tests/etcd/client/{FakeEtcd,FakeMetrics,FakeMetricsPort,TestTls}.java "$HOME/ca.crt"
   export SSL_CERT_FILE=$HOME/ca.crt
   echo library-1 >pom.xml

@@ -1,8 +1,10 @@
 package dev.mainstay.e2e.chart;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.Checks;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.RequiresDocker;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.testcontainers.containers.GenericContainer;
 
 @RequiresDocker
 class ShellScriptsIT {
@@ -53,17 +56,17 @@ class ShellScriptsIT {
 
   /** Its sources share their variables, so they are checked as the one file that is shipped. */
   @Test
-  void restoreScriptHasNoMistake() throws IOException {
-    var script = new StringBuilder();
-    try (Stream<Path> files = Files.walk(ROOT.resolve("operator/protocol/src/main/resources"))) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".sh")).sorted().toList()) {
-        script.append(Files.readString(file));
-      }
+  void restoreScriptHasNoMistake() {
+    try (var image = new GenericContainer<>(Mainstay.IMAGE)) {
+      image.withCreateContainerCmdModifier(c -> c.withEntrypoint("sleep", "300")).start();
+      String script =
+          image.copyFileFromContainer(
+              "/app/backup/restore", in -> new String(in.readAllBytes(), UTF_8));
+
+      ExecResult result = Checks.shellcheck(script);
+
+      assertThat(result.exitCode()).as(result.stdout()).isZero();
     }
-
-    ExecResult result = Checks.shellcheck(script.toString());
-
-    assertThat(result.exitCode()).as(result.stdout()).isZero();
   }
 
   @Test

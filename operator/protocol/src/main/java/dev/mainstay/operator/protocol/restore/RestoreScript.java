@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -35,6 +37,11 @@ public final class RestoreScript {
           "13-main.sh");
 
   private RestoreScript() {}
+
+  /** Writes the script to the given file. The image has it there for the sidecar. */
+  public static void main(String[] args) throws IOException {
+    Files.writeString(Path.of(args[0]), text());
+  }
 
   public static String text() {
     return PARTS.stream().map(RestoreScript::read).collect(Collectors.joining());

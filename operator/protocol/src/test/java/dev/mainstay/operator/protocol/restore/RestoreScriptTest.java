@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class RestoreScriptTest {
-  /** The image's build joins the files in this way for the sidecar. */
   @Test
   void scriptIsAllSourcesInTheOrderOfTheirNames() throws IOException {
     var joined = new StringBuilder();
