@@ -27,11 +27,13 @@ import dev.mainstay.operator.endpoint.gate.EditPolicy;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
 import dev.mainstay.operator.endpoint.gate.LastBackend;
 import dev.mainstay.operator.endpoint.gate.PortPolicy;
+import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.report.Reporter;
+import dev.mainstay.operator.endpoint.rollout.DrainProgress;
 import dev.mainstay.operator.endpoint.rollout.Leavers;
 import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
@@ -43,6 +45,7 @@ import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.NodeTraffic.Progress;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
@@ -68,6 +71,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -202,7 +206,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     ServiceOutcome service = Objects.requireNonNull(keeper).step(seen, false);
     Verdict verdict = held ? edit : verdict(seen, plan, service);
     Outcome outcome = applied(seen, memory, plan, verdict).with(service);
-    UpdateControl<ControlPlaneEndpoint> told = reporter.report(seen, memory, outcome);
+    UpdateControl<ControlPlaneEndpoint> told = report(seen, memory, outcome);
     Duration pause =
         Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
     long millis = Math.min(pause.toMillis(), told.getScheduleDelay().orElse(Long.MAX_VALUE));
@@ -218,6 +222,19 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         endpoint.getMetadata().getName(),
         (name, known) ->
             known != null && known.uid.equals(uid) ? known : new Memory(uid, on.nanos()));
+  }
+
+  private UpdateControl<ControlPlaneEndpoint> report(
+      Snapshot seen, Memory memory, Outcome outcome) {
+    answerGuard(seen, node -> DrainProgress.of(seen, outcome, node));
+    return reporter.report(seen, memory, outcome);
+  }
+
+  private void answerGuard(Snapshot seen, Function<String, Progress> progress) {
+    String node = seen.drain().permit().orElse(null);
+    if (node != null) {
+      on.observer().drains().put(seen.name(), node, new Answer(progress.apply(node), seen.now()));
+    }
   }
 
   private void remind(Snapshot seen, Memory memory) {
@@ -255,13 +272,13 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             : removal.step(
                 seen, memory, dataPlane.settingsOnRemoval(seen), dataPlane.running(seen));
     if (waiting.isEmpty()) {
+      answerGuard(seen, node -> Progress.LEFT);
       return UpdateControl.noUpdate();
     }
     EndpointReason reason =
         seen.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
     var step = new Step.Wait(reason, waiting.get());
-    return reporter
-        .report(seen, memory, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
+    return report(seen, memory, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
   }
 

@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.RefusingMembers;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
@@ -34,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs a prober for each EtcdTopology, with a report and metrics. None of them needs the Kubernetes
@@ -145,6 +147,14 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
   public List<EtcdReport> reports() {
     List<EtcdReport> all = running.values().stream().map(r -> r.reporter.get()).toList();
     return all.isEmpty() ? List.of(noTopology.get()) : all;
+  }
+
+  /** The nodes whose member refused connections in the latest round. */
+  public Set<String> refusing() {
+    return running.values().stream()
+        .flatMap(r -> r.prober.latest().stream())
+        .flatMap(seen -> RefusingMembers.of(seen.view().latest(), seen.answers()).stream())
+        .collect(Collectors.toSet());
   }
 
   public Exclusions exclusions() {

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
 import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdWatches;
@@ -42,6 +43,7 @@ final class Probes implements AutoCloseable {
   final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   final Targets targets;
   final EndpointObserver observer;
+  final EndpointTraffic traffic;
   final PeerTransitions peers;
   final Surroundings surroundings;
   final MetricsPort etcdMetrics;
@@ -57,6 +59,7 @@ final class Probes implements AutoCloseable {
     targets = new Targets(settings.stateDir(), json);
     var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
     observer = new EndpointObserver(settings.node(), threads, fetcher, clock, nanos);
+    traffic = new EndpointTraffic(observer, clock);
     peers =
         new PeerTransitions(
             fetcher,

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
 import dev.mainstay.operator.web.HtmlPage;
 import java.io.IOException;
@@ -40,6 +41,7 @@ record ReplicaPages(
         .check("/healthz", () -> true)
         .check("/readyz", readiness::ever)
         .open(ExcludedNodes.PATH, () -> probes.etcd.exclusions().current().map(ExcludedNodes::page))
+        .open(LeavingNodes.PATH, () -> probes.traffic.page(probes.etcd.refusing()))
         .text(
             "/metrics",
             () -> {

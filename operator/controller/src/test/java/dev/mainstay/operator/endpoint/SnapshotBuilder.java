@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Shrink;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
@@ -78,6 +79,7 @@ public final class SnapshotBuilder {
   private Leftovers leftovers = new Leftovers("mainstay-system", Map.of());
   private FormerOwners former = FormerOwners.NONE;
   private Surroundings.Findings surroundings = Surroundings.Findings.NONE;
+  private Drain drain = Drain.NONE;
 
   public SnapshotBuilder(ControlPlaneEndpointSpec spec) {
     endpoint.setMetadata(new ObjectMetaBuilder().withName("main").withGeneration(1L).build());
@@ -305,6 +307,11 @@ public final class SnapshotBuilder {
     return this;
   }
 
+  public SnapshotBuilder drain(Drain decided) {
+    drain = decided;
+    return this;
+  }
+
   public Snapshot build() {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
     SpecValues.addresses(endpoint.getSpec())
@@ -339,6 +346,7 @@ public final class SnapshotBuilder {
         Holders.of(addresses, nodes.keySet(), view, NOW, "observer", Map.of(), leases),
         moves,
         former,
-        surroundings);
+        surroundings,
+        drain);
   }
 }

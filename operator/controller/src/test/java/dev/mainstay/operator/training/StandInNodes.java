@@ -262,6 +262,11 @@ final class StandInNodes implements AutoCloseable {
         .put("name", "eth0")
         .putArray("addresses")
         .add("127.0.0." + node + "/8");
+    ArrayNode drained = report.putArray("drained");
+    objects.list(TOPOLOGIES).stream()
+        .map(topology -> topology.findPath("permit").path("node"))
+        .filter(JsonNode::isTextual)
+        .forEach(drained::add);
     edit.accept(report);
     return report.toString();
   }

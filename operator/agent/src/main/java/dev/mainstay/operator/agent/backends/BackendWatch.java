@@ -70,6 +70,11 @@ public final class BackendWatch {
     return states.all();
   }
 
+  /** The same with their health. */
+  public BackendStates states() {
+    return states;
+  }
+
   /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
   public boolean step() {
     Set<IpAddress> now = held.get();

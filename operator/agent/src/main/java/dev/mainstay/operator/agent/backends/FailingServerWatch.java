@@ -18,7 +18,7 @@ final class FailingServerWatch {
   static final int FAILING_MILLIS = 5000;
 
   private static final int HANDSHAKE_MILLIS = 200;
-  private static final Duration SHORT_CHECK = Duration.ofMillis(400);
+  static final Duration SHORT_CHECK = Duration.ofMillis(400);
   private static final long NEVER = -1;
 
   private final Machine machine;
@@ -62,7 +62,8 @@ final class FailingServerWatch {
     long begun = machine.time().millis();
     // The first check tells a slow server from a failing one. The others must not delay the end.
     Duration timeout = since == NEVER ? LoadBalancers.LONGEST_CHECK : SHORT_CHECK;
-    if (Readiness.of(loadBalancers.check(backend, timeout), isRefused()) != Readiness.FAILING) {
+    if (Readiness.of(loadBalancers.check(backend, timeout), isRefused(network, backend))
+        != Readiness.FAILING) {
       reset();
       return;
     }
@@ -88,7 +89,7 @@ final class FailingServerWatch {
         == Readiness.READY;
   }
 
-  private boolean isRefused() throws IOException {
+  static boolean isRefused(Network network, Backend backend) throws IOException {
     return network.handshake(backend.host().socket(backend.port()), HANDSHAKE_MILLIS)
         == Handshakes.Result.REFUSED;
   }

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** Talks to the two HAProxy processes on their health ports. Safe for concurrent use. */
 public final class Haproxies implements LoadBalancers {
@@ -80,18 +82,39 @@ public final class Haproxies implements LoadBalancers {
     PROXIES.forEach(proxy -> command("maint", proxy, backend));
   }
 
-  /** One that does not listen starts with all servers enabled. One that is frozen does not. */
+  @Override
+  public boolean drain(Backend backend) {
+    String name = backend.name();
+    return isTakenByAll(
+        servers -> servers.contains(backend),
+        port ->
+            command(port, "drain", "apiservers", name)
+                && command(port, "ready", "last-resort", name) // it may have been disabled
+                && PROXIES.stream().allMatch(proxy -> command(port, "shutdown", proxy, name)));
+  }
+
+  @Override
+  public boolean allowRoutes(boolean allowed) {
+    return isTakenByAll(
+        servers -> true, port -> command(port, allowed ? "ready" : "drain", "routes", "allowed"));
+  }
+
   @Override
   public boolean enable(Backend backend) {
+    return isTakenByAll(
+        servers -> servers.contains(backend),
+        port -> PROXIES.stream().allMatch(proxy -> command(port, "ready", proxy, backend.name())));
+  }
+
+  /** One that does not listen has neither state nor clients. One that is frozen has both. */
+  private boolean isTakenByAll(Predicate<List<Backend>> concerned, IntPredicate commands) {
     boolean taken = true;
     for (int port : ports) {
       Optional<String> servers = machine.node().page(port, "/servers", TIMEOUT);
       if (servers.isEmpty()) {
         taken &= !machine.node().listens(Node.LOOPBACK, port);
-      } else if (Backend.parse(servers.get()).contains(backend)) {
-        for (String proxy : PROXIES) {
-          taken &= command(port, "ready", proxy, backend);
-        }
+      } else if (concerned.test(Backend.parse(servers.get()))) {
+        taken &= commands.test(port);
       }
     }
     return taken;
@@ -103,11 +126,11 @@ public final class Haproxies implements LoadBalancers {
   }
 
   private void command(String action, String proxy, Backend backend) {
-    knowing(backend).forEach(port -> command(port, action, proxy, backend));
+    knowing(backend).forEach(port -> command(port, action, proxy, backend.name()));
   }
 
-  private boolean command(int port, String action, String proxy, Backend backend) {
-    String form = "b=%s&s=%s&action=%s".formatted(proxy, backend.name(), action);
+  private boolean command(int port, String action, String proxy, String server) {
+    String form = "b=%s&s=%s&action=%s".formatted(proxy, server, action);
     try {
       if (!post(port, form).contains(";st=DONE")) {
         throw new IOException("it does not know the command or the server");

@@ -23,7 +23,22 @@ public interface LoadBalancers {
   /** No new connection goes to the server, whatever its health, not even as the last resort. */
   void disable(Backend backend);
 
-  /** Takes {@link #disable} back. Returns false if a load balancer may have missed it. */
+  /**
+   * Ends all connections to the server, and gives it new ones only as the last resort. Its health
+   * checks go on. Returns false if a load balancer may have missed it.
+   */
+  boolean drain(Backend backend);
+
+  /**
+   * With BGP: sets whether kube-vip may announce the virtual IPs. Returns false if a load balancer
+   * may have missed it.
+   */
+  boolean allowRoutes(boolean allowed);
+
+  /**
+   * Takes {@link #disable} and {@link #drain} back. Returns false if a load balancer may have
+   * missed it.
+   */
   boolean enable(Backend backend);
 
   /** Ends all connections to the server. */

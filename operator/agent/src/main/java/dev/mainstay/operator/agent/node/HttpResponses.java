@@ -20,6 +20,7 @@ public final class HttpResponses {
   private static final Pattern CONFIG_HASH =
       Pattern.compile("\"configHash\":\"([A-Za-z0-9]{0,31})");
   private static final Pattern PASSES = Pattern.compile("\"passes\":(\\w+)");
+  private static final Pattern UP = Pattern.compile("\"up\":true");
   private static final Pattern DOWN =
       Pattern.compile("\\{\"name\":\"([a-z0-9.-]+)\",\"up\":false}");
   private static final Pattern CHECK_CODE =
@@ -62,7 +63,8 @@ public final class HttpResponses {
     String hash = first(CONFIG_HASH, status);
     return new LoadBalancer(
         true,
-        up == null ? 0 : Integer.parseInt(up),
+        // HAProxy's own count lacks a drained server, which answers and is used when it is needed.
+        Math.max(up == null ? 0 : Integer.parseInt(up), (int) UP.matcher(status).results().count()),
         hash == null ? "" : hash,
         passes == null ? null : passes.equals("true"),
         checkCodes(checks),

@@ -2,10 +2,12 @@ package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
 import dev.mainstay.operator.agent.backends.BackendWatch;
-import dev.mainstay.operator.agent.backends.ExclusionSource;
+import dev.mainstay.operator.agent.backends.DrainWatch;
 import dev.mainstay.operator.agent.backends.ExclusionWatch;
 import dev.mainstay.operator.agent.backends.Haproxies;
 import dev.mainstay.operator.agent.backends.LocalNetwork;
+import dev.mainstay.operator.agent.backends.ReplicaSource;
+import dev.mainstay.operator.agent.backends.StoppedMemberWatch;
 import dev.mainstay.operator.agent.kernel.LinuxTcp;
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.kernel.TcpSegment;
@@ -18,6 +20,8 @@ import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
@@ -42,7 +46,10 @@ final class DeadConnections {
   private final OwnClients own;
   private final WakeUp wakeUp;
   private final BackendWatch backends;
-  private final ExclusionSource replicas;
+  private final ReplicaSource<ExcludedNodes> excludedNodes;
+  private final ReplicaSource<LeavingNodes> leavingNodes;
+  private final DrainWatch drains;
+  private final StoppedMemberWatch members;
   private final ExclusionWatch exclusions;
   private AgentConfig config = AgentConfig.NONE;
 
@@ -53,13 +60,17 @@ final class DeadConnections {
     PeerPages peers = PeerPages.overHttp(machine.slot().statusPort(), machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
     var loadBalancers = new Haproxies(machine);
-    backends = new BackendWatch(machine, held, new LocalNetwork(), loadBalancers, threads);
-    replicas = new ExclusionSource(machine, pagePort, backends::all);
+    var network = new LocalNetwork();
+    backends = new BackendWatch(machine, held, network, loadBalancers, threads);
+    excludedNodes = ReplicaSource.excluded(machine, pagePort, backends::all);
+    leavingNodes = ReplicaSource.leaving(machine, pagePort, backends::all);
+    drains = new DrainWatch(machine, loadBalancers);
+    members = new StoppedMemberWatch(machine, network, loadBalancers, backends::states, threads);
     exclusions = new ExclusionWatch(machine, loadBalancers, sources::exclude);
     held.onChange(backendWork::tell);
   }
 
-  /** Called after each round. Adds the woken clients and the excluded nodes to its report. */
+  /** Called after each round. Adds the woken clients and the unused API servers to its report. */
   NodeReport after(Agent.Findings round) {
     backends.update(round.report().loadBalancers());
     AgentConfig active = machine.files().active();
@@ -68,7 +79,10 @@ final class DeadConnections {
       wakeUpWork.tell();
     }
     wakeUp.fetch(round.digests(), threads);
-    return round.report().withWoken(wakeUp.woken()).withExcluded(exclusions.excluded().names());
+    return drains
+        .addTo(round.report())
+        .withWoken(wakeUp.woken())
+        .withExcluded(exclusions.excluded().names());
   }
 
   Optional<String> clientsPage(IpAddress asking) {
@@ -119,7 +133,10 @@ final class DeadConnections {
   /** Never returns. */
   void watchExclusions() {
     while (true) {
-      exclusions.step(replicas.next(), backends.all());
+      LeavingNodes leaving = leavingNodes.next();
+      members.step(leaving.refusing());
+      ExcludedNodes excluded = excludedNodes.next();
+      exclusions.step(excluded, drains.step(leaving, excluded, backends.states()));
       machine.time().sleep(PollPhase.AGENT.after(Instant.now()).toMillis());
     }
   }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ class BackendWatchTest {
   private final List<Integer> probedPorts = new ArrayList<>();
   private HeldAddresses held;
   private BackendWatch watch;
+  private StoppedMemberWatch members;
   private long endedAt;
   private int checkMillis;
 
@@ -50,6 +52,16 @@ class BackendWatchTest {
     keepalived().activate(folder);
     held = new HeldAddresses(machine);
     watch = new BackendWatch(machine, held, new FakeNetwork(), new Balancers(), Runnable::run);
+    var balancers = new Balancers();
+    members =
+        new StoppedMemberWatch(
+            machine,
+            new FakeNetwork(),
+            balancers,
+            () ->
+                new BackendStates(
+                    balancers.backends(), commands.isEmpty() ? Set.of() : Set.of("cp-2")),
+            Runnable::run);
   }
 
   static IntStream moments() {
@@ -208,6 +220,40 @@ class BackendWatchTest {
     assertThat(endedAt).isEqualTo(25_000);
   }
 
+  /** The times count from the signal. This node has no virtual IP. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "needs its member, 0, 99000, 0, ACCEPTED, 0, 1100",
+    "repeats a good result at first, 3000, 99000, 0, ACCEPTED, 0, 4100",
+    "uses other members too, 0, 0, 0, ACCEPTED, 0, 0",
+    "repeats the failure of an election, 0, 1000, 0, ACCEPTED, 0, 0",
+    "fails like the others, 0, 4000, 4000, ACCEPTED, 0, 0",
+    "is as slow as the others, 0, 0, 0, ACCEPTED, 1500, 0",
+    "shuts down, 0, 99000, 0, REFUSED, 0, 0"
+  })
+  void serverWhoseMemberRefusesLosesItsConnectionsEarlyOnlyIfItFailsAlone(
+      String what,
+      int from,
+      int until,
+      int othersUntil,
+      Handshakes.Result port,
+      int delay,
+      int end) {
+    cp2 = (p, millis) -> port;
+    checkMillis = delay;
+    checks =
+        (name, millis) ->
+            (name.equals("cp-2") ? millis >= from && millis < until : millis < othersUntil)
+                ? NO_ETCD
+                : READY;
+
+    members.step(Set.of("cp-2"));
+    members.step(Set.of("cp-2"));
+
+    assertThat(commands).as(what).isEqualTo(end > 0 ? List.of("down cp-2", "end cp-2") : List.of());
+    assertThat(endedAt).isEqualTo(end);
+  }
+
   private static Handshakes.Result silentIf(boolean silent) {
     return silent ? Handshakes.Result.SILENT : Handshakes.Result.ACCEPTED;
   }
@@ -288,6 +334,16 @@ class BackendWatchTest {
     @Override
     public void disable(Backend backend) {
       commands.add("disable " + backend.name());
+    }
+
+    @Override
+    public boolean drain(Backend backend) {
+      return commands.add("drain " + backend.name());
+    }
+
+    @Override
+    public boolean allowRoutes(boolean allowed) {
+      return commands.add("routes " + allowed);
     }
 
     @Override

@@ -8,10 +8,8 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,16 +24,16 @@ class ExclusionWatchTest {
   private static final List<String> REPLICAS = List.of("127.0.0.1", "192.0.2.12", "192.0.2.13");
 
   private final FakeNode node = new FakeNode();
-  private final Balancers balancers = new Balancers();
+  private final FakeLoadBalancers balancers = new FakeLoadBalancers();
   private final AtomicBoolean selfExcluded = new AtomicBoolean();
-  private ExclusionSource source;
+  private ReplicaSource<ExcludedNodes> source;
   private ExclusionWatch watch;
 
   @BeforeEach
   void start(@TempDir Path run) throws IOException {
     keepalived().activate(run);
     Machine machine = node.machine(run);
-    source = new ExclusionSource(machine, 9430, balancers::backends);
+    source = ReplicaSource.excluded(machine, 9430, balancers::backends);
     watch = new ExclusionWatch(machine, balancers, selfExcluded::set);
   }
 
@@ -101,11 +99,11 @@ class ExclusionWatchTest {
 
     // When
     node.answers.clear();
-    run(ExclusionSource.KEEP_MILLIS / 2);
+    run(ReplicaSource.KEEP_MILLIS / 2);
 
     // Then
     assertThat(balancers.disabled).containsExactly("cp-3");
-    run(ExclusionSource.KEEP_MILLIS);
+    run(ReplicaSource.KEEP_MILLIS);
     assertThat(balancers.disabled).isEmpty();
   }
 
@@ -158,52 +156,6 @@ class ExclusionWatchTest {
     for (int passed = 0; passed < millis; passed += 1000) {
       watch.step(source.next(), balancers.backends());
       node.sleep(1000);
-    }
-  }
-
-  private static final class Balancers implements LoadBalancers {
-    private final Set<String> disabled = new TreeSet<>();
-    private final Set<String> ended = new TreeSet<>();
-    private boolean frozen;
-    private int enableCommands;
-
-    @Override
-    public List<Backend> backends() {
-      return Backend.parse("cp-1 192.0.2.11 6443\ncp-2 192.0.2.12 6443\ncp-3 192.0.2.13 6443\n");
-    }
-
-    @Override
-    public void disable(Backend backend) {
-      disabled.add(backend.name());
-    }
-
-    @Override
-    public boolean enable(Backend backend) {
-      enableCommands++;
-      if (!frozen) {
-        disabled.remove(backend.name());
-      }
-      return !frozen;
-    }
-
-    @Override
-    public void endConnections(Backend backend) {
-      ended.add(backend.name());
-    }
-
-    @Override
-    public String check(Backend backend, Duration timeout) {
-      throw new AssertionError("an exclusion does not depend on health");
-    }
-
-    @Override
-    public void markDown(Backend backend) {
-      throw new AssertionError("the next health check would undo this");
-    }
-
-    @Override
-    public void markUp(Backend backend) {
-      throw new AssertionError("health checks decide this");
     }
   }
 }

@@ -48,6 +48,13 @@ class HttpResponsesTest {
   }
 
   @Test
+  void drainedServerCountsAsUp() {
+    String status = "{\"backendsUp\":0,\"backends\":[{\"name\":\"cp-1\",\"up\":true}]}";
+
+    assertThat(HttpResponses.loadBalancer(Optional.of(status), "").backendsUp()).isEqualTo(1);
+  }
+
+  @Test
   void loadBalancerWithoutAnswerDoesNotWork() {
     assertThat(HttpResponses.loadBalancer(Optional.empty(), OK)).isEqualTo(SILENT);
   }

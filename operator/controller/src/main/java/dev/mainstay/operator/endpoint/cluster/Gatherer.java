@@ -221,7 +221,8 @@ public final class Gatherer {
             cluster.kubeVip()::holder,
             FormerOwners.isAwaited(written.values()),
             numbers.slots().others().isEmpty() && pools.configs().isEmpty()),
-        found);
+        found,
+        probes.observer().drains().current());
   }
 
   /**

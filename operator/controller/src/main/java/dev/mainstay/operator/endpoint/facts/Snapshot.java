@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
@@ -80,7 +81,8 @@ public record Snapshot(
     Holders holders,
     List<Transition> moves,
     FormerOwners former,
-    Surroundings.Findings surroundings) {
+    Surroundings.Findings surroundings,
+    Drain drain) {
 
   /**
    * The cluster around the endpoint.

@@ -113,7 +113,7 @@ final class LeaseRepair {
         .filter(other -> other.isIn("BACKUP") && other.pod().ready())
         .map(other -> other.pod().node())
         .filter(node -> seen.ready(node) && reachesTheApi(node))
-        .min(Comparator.comparing(seen::cordoned))
+        .min(Comparator.comparing(seen.drain()::releases).thenComparing(seen::cordoned))
         .<Step>map(
             successor ->
                 new PassLeases(

@@ -36,6 +36,7 @@ public final class EndpointObserver implements AutoCloseable {
   private final Clock clock;
   private final LongSupplier nanos;
   private final Map<String, WatchedEndpoint> watched = new HashMap<>();
+  private final DrainExchange drains = new DrainExchange();
   private volatile Consumer<String> onChange = endpoint -> {};
   private volatile BiConsumer<String, Transition> onTransition = (endpoint, transition) -> {};
 
@@ -74,6 +75,10 @@ public final class EndpointObserver implements AutoCloseable {
   /** Notifies the listener of a change that another probe observed. */
   public void changed(String endpoint) {
     onChange.accept(endpoint);
+  }
+
+  public DrainExchange drains() {
+    return drains;
   }
 
   /** Name of the node that this replica runs on. */

@@ -48,13 +48,22 @@ final class Announcement {
       return Line.unknown(Line.NO_REPORTS);
     }
     List<String> reasons = reasons(seen);
+    List<String> serving =
+        reports.entrySet().stream()
+            .filter(
+                e ->
+                    e.getValue().vrrp().stream()
+                        .noneMatch(v -> v.state().equals(NodeReport.Vrrp.WITHDRAWN)))
+            .map(Map.Entry::getKey)
+            .toList();
+    String which = serving.size() < reports.size() ? "reports and is not drained" : "reports";
     return reasons.isEmpty()
         ? new Line(
             Truth.TRUE,
             EndpointReason.ANNOUNCED,
-            ("Every node that reports (%s) announces each virtual IP. Outages are not measured,"
+            ("Every node that %s (%s) announces each virtual IP. Outages are not measured,"
                     + " because each replica of the operator has the address on its own node.")
-                .formatted(String.join(", ", reports.keySet())))
+                .formatted(which, String.join(", ", serving)))
         : new Line(
             Truth.FALSE,
             EndpointReason.NOT_ANNOUNCED,
@@ -72,7 +81,8 @@ final class Announcement {
               report.vrrp().stream()
                   .filter(vrrp -> addresses.contains(vrrp.address()))
                   .map(NodeReport.Vrrp::state)
-                  .filter(state -> !state.equals("MASTER"))
+                  .filter(
+                      state -> !state.equals("MASTER") && !state.equals(NodeReport.Vrrp.WITHDRAWN))
                   .forEach(states::add);
               if (report.vrrp().isEmpty()) {
                 reasons.add(node + " has no configuration yet");

@@ -122,6 +122,9 @@ final class MoveCause {
       return new Cause(Kind.Failover, "NodeExcluded");
     }
     String state = report.get().vrrp(move.address()).map(NodeReport.Vrrp::state).orElse("None");
+    if (state.equals(NodeReport.Vrrp.WITHDRAWN)) {
+      return new Cause(Kind.Switchover, "Cordoned");
+    }
     if (state.equals("BACKUP")
         && report.get().mayHold(move.address().family())
         && preempts(move, plan)) {

@@ -167,6 +167,6 @@ final class StatusFactory {
     if (states.contains("FAULT") || states.contains("NO_BGP_SESSION")) {
       return Role.Fault;
     }
-    return states.contains("BACKUP") ? Role.Backup : Role.Stopped;
+    return report.vrrp().stream().anyMatch(NodeReport.Vrrp::takesPart) ? Role.Backup : Role.Stopped;
   }
 }

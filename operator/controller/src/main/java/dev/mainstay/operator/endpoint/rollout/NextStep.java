@@ -134,7 +134,8 @@ public final class NextStep {
                 running(),
                 step instanceof Step.HandOver h ? Optional.of(h) : Optional.empty(),
                 holders,
-                candidates(state, holders)));
+                candidates(state, holders),
+                seen.drain()));
     Step next =
         SwitchoverSteps.next(
             state, decision, step, run -> provider.release(seen.name(), state, run));

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
@@ -46,7 +47,8 @@ public final class Switchovers {
       @Nullable SwitchoverStatus previous,
       Optional<Step.HandOver> handOver,
       Map<IpAddress, Optional<String>> holders,
-      List<Candidate> candidates) {
+      List<Candidate> candidates,
+      Drain drain) {
     public Input {
       holders = new TreeMap<>(holders);
       candidates = List.copyOf(candidates);
@@ -74,7 +76,21 @@ public final class Switchovers {
      * control-plane nodes cordoned, so it has no meaning if every candidate is cordoned.
      */
     boolean drains(Candidate candidate) {
-      return candidate.cordoned() && !candidates.stream().allMatch(Candidate::cordoned);
+      return isReleased(candidate.node())
+          || (candidate.cordoned() && !candidates.stream().allMatch(Candidate::cordoned));
+    }
+
+    /** Whether the drain guard lets the node go down, and keeps another candidate. */
+    boolean isReleased(String node) {
+      return drain.releases(node)
+          && !candidates.stream().map(Candidate::node).allMatch(drain::releases);
+    }
+
+    /**
+     * A released node may hand over to a cordoned one, because the guard holds that one's drain.
+     */
+    boolean mayReceive(Candidate target, String from) {
+      return isReleased(from) ? !isReleased(target.node()) : !drains(target);
     }
   }
 
@@ -169,7 +185,10 @@ public final class Switchovers {
 
   private static Decision ownReasons(
       Input in, @Nullable SwitchoverRequest request, @Nullable SwitchoverRun last) {
-    Optional<Step.HandOver> due = in.handOver().or(() -> cordoned(in));
+    Optional<Step.HandOver> due =
+        handOverOf(in, c -> in.isReleased(c.node()))
+            .or(in::handOver)
+            .or(() -> handOverOf(in, in::drains));
     if (due.isEmpty()) {
       return Decision.none(status(request, last), Optional.empty());
     }
@@ -189,10 +208,10 @@ public final class Switchovers {
     boolean noneIsCurrent = reachable.stream().noneMatch(Candidate::current);
     Optional<Candidate> target =
         reachable.stream()
-            .filter(c -> !c.node().equals(from) && c.unfit().isEmpty() && !in.drains(c))
+            .filter(c -> !c.node().equals(from) && c.unfit().isEmpty() && in.mayReceive(c, from))
             // If every other node holds addresses as well, none of them is new yet.
             .filter(c -> cause != Cause.ROLL_OUT || c.current() || noneIsCurrent)
-            .findFirst();
+            .min(Comparator.comparing(in::drains));
     // Addresses that it certainly holds can move, even if another address is in doubt.
     boolean agreed = in.holders().containsValue(Optional.of(from));
     if (target.isEmpty() || !agreed) {
@@ -229,9 +248,9 @@ public final class Switchovers {
     return from.equals(holder(in, address)) && !to.offline().contains(address);
   }
 
-  private static Optional<Step.HandOver> cordoned(Input in) {
+  private static Optional<Step.HandOver> handOverOf(Input in, Predicate<Candidate> leaves) {
     return in.candidates().stream()
-        .filter(in::drains)
+        .filter(leaves)
         .map(Candidate::node)
         .filter(node -> in.holders().containsValue(Optional.of(node)))
         .findFirst()

@@ -26,6 +26,7 @@ class AnnouncementTest {
       delimiter = '|',
       value = {
         "MASTER MASTER                 | True Answering  | True AnnouncedEverywhere",
+        "MASTER WITHDRAWN              | True Answering  | True AnnouncedEverywhere",
         "MASTER NO_BGP_SESSION         | True Answering  | False NotAnnouncedEverywhere",
         "MASTER FAULT                  | True Answering  | False NotAnnouncedEverywhere",
         "NO_BGP_SESSION NO_BGP_SESSION | False NoHolder  | False NotAnnouncedEverywhere",

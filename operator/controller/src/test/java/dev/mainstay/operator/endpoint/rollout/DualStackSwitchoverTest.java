@@ -5,6 +5,7 @@ import static dev.mainstay.operator.endpoint.DualStack.SIX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,8 @@ class DualStackSwitchoverTest {
             null,
             Optional.empty(),
             Map.of(FOUR, Optional.of(holder), SIX, Optional.of("cp-1")),
-            List.of(target));
+            List.of(target),
+            Drain.NONE);
 
     // When
     Switchovers.Decision decision = Switchovers.decide(in);

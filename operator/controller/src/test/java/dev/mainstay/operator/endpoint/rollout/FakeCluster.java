@@ -4,6 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.NodeConfig;
@@ -219,7 +220,8 @@ final class FakeCluster {
                 lags ? older : status,
                 step instanceof HandOver h ? Optional.of(h) : Optional.empty(),
                 Map.of(VIP, Optional.of(holder).filter(h -> !h.isEmpty())),
-                candidates.stream().map(n -> candidate(state, n)).toList()));
+                candidates.stream().map(n -> candidate(state, n)).toList(),
+                Drain.NONE));
     older = status;
     status = decision.status();
     recording = decision.run().isPresent() && !decision.recorded();

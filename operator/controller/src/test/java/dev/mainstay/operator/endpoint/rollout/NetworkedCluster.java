@@ -14,11 +14,13 @@ import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
+import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -34,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -54,6 +58,18 @@ final class NetworkedCluster {
 
   String provider;
   String version = "v1";
+
+  /** Further fields of the spec, each after a comma. */
+  String fields = "";
+
+  Set<String> cordoned = Set.of();
+  Drain drain = Drain.NONE;
+
+  /** Changes each report; null makes the agent silent. */
+  UnaryOperator<NodeReport> agents = report -> report;
+
+  /** Gets each reconcile before its step is carried out. */
+  BiConsumer<Snapshot, Outcome> listener = (seen, outcome) -> {};
 
   private final Map<Component, String> templates = new TreeMap<>();
   private Allocation allocation = new Allocation(0, Map.of());
@@ -85,6 +101,11 @@ final class NetworkedCluster {
     throw new AssertionError("does not end: " + steps);
   }
 
+  /** The snapshots' clock stands still, so this stands for the time after a switchover. */
+  void forgetSwitchover() {
+    status = null;
+  }
+
   private Step reconcile() {
     nanos += Duration.ofSeconds(2).toNanos();
     nodes.elect();
@@ -108,6 +129,7 @@ final class NetworkedCluster {
         JSON.convertValue(
             Collections.singletonMap("switchover", outcome.switchover()),
             ControlPlaneEndpointStatus.class);
+    listener.accept(seen, outcome);
     play(outcome.step());
     return outcome.step();
   }
@@ -172,10 +194,11 @@ final class NetworkedCluster {
   private Snapshot snapshot() {
     List<String> addresses = wanted.stream().map(n -> "{address: " + address(n) + "}").toList();
     ControlPlaneEndpointSpec spec =
-        Specs.of("provider: %s, virtualIPs: %s".formatted(provider, addresses));
-    var seen = new SnapshotBuilder(spec).status(status).allocation(allocation);
+        Specs.of("provider: %s, virtualIPs: %s".formatted(provider, addresses) + fields);
+    var seen = new SnapshotBuilder(spec).status(status).allocation(allocation).drain(drain);
     for (String node : nodes.names) {
-      seen.node(node, ip("10.0.0." + node), false).report(node, nodes.report(node, HAPROXY));
+      seen.node(node, ip("10.0.0." + node), cordoned.contains(node))
+          .report(node, agents.apply(nodes.report(node, HAPROXY)));
     }
     nodes.written.forEach(seen::written);
     templates.forEach(

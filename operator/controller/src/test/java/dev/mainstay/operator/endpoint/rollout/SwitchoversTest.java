@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.Messages;
+import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Decision;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
@@ -324,7 +325,8 @@ class SwitchoversTest {
         List.of(
             new Candidate("a", true, false, "", true, true),
             new Candidate("b", true, false, "its keepalived is in state FAULT", true, true),
-            new Candidate("c", true, true, "", true, true)));
+            new Candidate("c", true, true, "", true, true)),
+        Drain.NONE);
   }
 
   /** With several addresses, each node may hold one of them. Then no node has its newest pod. */
@@ -337,7 +339,9 @@ class SwitchoversTest {
             .toList();
     var holders = Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b"));
     var handOver = Optional.of(new HandOver("a", Step.Cause.ROLL_OUT));
-    var input = new Input("main", Instant.EPOCH, Optional.empty(), null, handOver, holders, nodes);
+    var input =
+        new Input(
+            "main", Instant.EPOCH, Optional.empty(), null, handOver, holders, nodes, Drain.NONE);
 
     // When
     var decision = Switchovers.decide(input);

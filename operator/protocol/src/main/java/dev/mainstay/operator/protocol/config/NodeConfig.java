@@ -178,6 +178,11 @@ public record NodeConfig(
     return !keeps.isEmpty();
   }
 
+  /** Whether the node may take an address from a holder that works. */
+  public boolean preempts() {
+    return !takes.isEmpty() || vrrp.stream().anyMatch(v -> v.preemptDelaySeconds().isPresent());
+  }
+
   /** Whether keepalived moves the virtual IPs. */
   public boolean runsVrrp() {
     return !vrrp.isEmpty();

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     of other machines that keep answering them
  * @param excluded nodes whose API server this node does not use, because it has the data of another
  *     cluster
+ * @param drained nodes with the drain guard's permit whose API server has left this node's load
+ *     balancers; null from an older agent, which cannot take one out
  */
 public record NodeReport(
     String node,
@@ -38,7 +40,8 @@ public record NodeReport(
     @Nullable Kubelet kubelet,
     Map<IpAddress, Integer> woken,
     Map<IpAddress, List<String>> alsoAnswering,
-    List<String> excluded) {
+    List<String> excluded,
+    @Nullable List<String> drained) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -48,6 +51,7 @@ public record NodeReport(
     woken = woken == null ? Map.of() : Map.copyOf(woken);
     alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
+    drained = drained == null ? null : List.copyOf(drained);
   }
 
   /** The report of a node that has had no virtual IP yet. */
@@ -71,7 +75,8 @@ public record NodeReport(
         kubelet,
         Map.of(),
         Map.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   /**
@@ -96,6 +101,9 @@ public record NodeReport(
       String state,
       @Nullable String since,
       boolean present) {
+    /** The state of a drained node that has stopped announcing the address by BGP. */
+    public static final String WITHDRAWN = "WITHDRAWN";
+
     /** Whether the nodes announce the address by BGP. Then several of them have it. */
     public boolean routed() {
       return "lo".equals(iface);
@@ -107,7 +115,11 @@ public record NodeReport(
 
     /** Whether the node has the address, or would take it. */
     public boolean takesPart() {
-      return master() || state.equals("BACKUP");
+      return master() || state.equals("BACKUP") || state.equals(WITHDRAWN);
+    }
+
+    private Vrrp withdrawn() {
+      return master() ? new Vrrp(address, iface, WITHDRAWN, since, present) : this;
     }
   }
 
@@ -205,6 +217,23 @@ public record NodeReport(
     return with(interfaces, woken, alsoAnswering, List.copyOf(nodes));
   }
 
+  /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
+  public NodeReport withDrained(Collection<String> nodes, boolean withdrawn) {
+    return new NodeReport(
+        node,
+        withdrawn ? vrrp.stream().map(Vrrp::withdrawn).toList() : vrrp,
+        config,
+        loadBalancers,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        woken,
+        alsoAnswering,
+        excluded,
+        List.copyOf(nodes));
+  }
+
   private NodeReport with(
       List<Nic> nics,
       Map<IpAddress, Integer> counts,
@@ -221,7 +250,8 @@ public record NodeReport(
         kubelet,
         counts,
         machines,
-        nodes);
+        nodes,
+        drained);
   }
 
   public Optional<Vrrp> vrrp(IpAddress address) {

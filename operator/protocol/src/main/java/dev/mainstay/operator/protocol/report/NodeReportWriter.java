@@ -30,6 +30,7 @@ public final class NodeReportWriter {
         .with("woken", report.woken().isEmpty() ? null : report.woken())
         .with("alsoAnswering", report.alsoAnswering().isEmpty() ? null : report.alsoAnswering())
         .with("excluded", report.excluded().isEmpty() ? null : report.excluded())
+        .with("drained", report.drained())
         .toString();
   }
 

@@ -47,6 +47,14 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
         word("\\n"));
   }
 
+  /**
+   * Nothing connects to this server. The agent drains it to make kube-vip withdraw its routes,
+   * because the statistics page can change only servers.
+   */
+  void routeSwitch(ConfigWord address) {
+    file.section(() -> file.line(word("server allowed"), address), word("backend routes"));
+  }
+
   void backends() {
     file.section(
         () -> {

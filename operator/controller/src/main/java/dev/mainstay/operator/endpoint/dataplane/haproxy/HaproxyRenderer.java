@@ -80,6 +80,9 @@ public final class HaproxyRenderer {
     renderer.answer();
     renderer.health();
     renderer.agent.backends();
+    if (plan.spec().routed()) {
+      renderer.agent.routeSwitch(OWN_SOCKET);
+    }
     return renderer.file.text();
   }
 
@@ -215,6 +218,9 @@ public final class HaproxyRenderer {
                 word("http-request return status 503"),
                 word("if { path " + ANNOUNCE + " } { nbsrv(apiservers) eq 0 }"),
                 HealthChecks.NO_RECENT_403);
+            file.line(
+                word("http-request return status 503"),
+                word("if { path " + ANNOUNCE + " } { nbsrv(routes) eq 0 }"));
             file.line(word("http-request return status 200 if { path " + ANNOUNCE + " }"));
           }
           file.line(

@@ -3,18 +3,19 @@ package dev.mainstay.operator.agent.backends;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Learns from the operator's replicas which nodes are excluded, because the agent has no
- * certificate for etcd. It needs no API server: that of a restored node has other data. For one
- * thread.
+ * Reads one page of the operator's replicas, because the agent has no credentials for etcd or the
+ * API. It needs no API server: that of a restored node has other data. For one thread.
  */
-public final class ExclusionSource {
+public final class ReplicaSource<T> {
   /** Where there is no EtcdTopology, the other replicas are asked all the time. */
   static final int OTHERS_MILLIS = 5000;
 
@@ -26,48 +27,73 @@ public final class ExclusionSource {
   private final Machine machine;
   private final int port;
   private final Supplier<List<Backend>> backends;
-  private ExcludedNodes known = ExcludedNodes.NONE;
+  private final String path;
+  private final Function<String, Optional<T>> parser;
+  private final T none;
+  private T known;
   private long knownSince;
   private long othersAsked = -OTHERS_MILLIS;
 
   /** {@code port}: of the replicas, which run on the nodes of the {@code backends}. */
-  public ExclusionSource(Machine machine, int port, Supplier<List<Backend>> backends) {
+  public static ReplicaSource<ExcludedNodes> excluded(
+      Machine machine, int port, Supplier<List<Backend>> backends) {
+    return new ReplicaSource<>(
+        machine, port, backends, ExcludedNodes.PATH, ExcludedNodes::parse, ExcludedNodes.NONE);
+  }
+
+  public static ReplicaSource<LeavingNodes> leaving(
+      Machine machine, int port, Supplier<List<Backend>> backends) {
+    return new ReplicaSource<>(
+        machine, port, backends, LeavingNodes.PATH, LeavingNodes::parse, LeavingNodes.NONE);
+  }
+
+  private ReplicaSource(
+      Machine machine,
+      int port,
+      Supplier<List<Backend>> backends,
+      String path,
+      Function<String, Optional<T>> parser,
+      T none) {
     this.machine = machine;
     this.port = port;
     this.backends = backends;
+    this.path = path;
+    this.parser = parser;
+    this.none = none;
+    this.known = none;
   }
 
-  public ExcludedNodes next() {
+  public T next() {
     long now = machine.time().millis();
-    Optional<ExcludedNodes> answer = fromOwnReplica().or(() -> fromOtherReplicas(now));
+    Optional<T> answer = fromOwnReplica().or(() -> fromOtherReplicas(now));
     if (answer.isPresent() || now - knownSince >= KEEP_MILLIS) {
-      known = answer.orElse(ExcludedNodes.NONE);
+      known = answer.orElse(none);
       knownSince = now;
     }
     return known;
   }
 
-  private Optional<ExcludedNodes> fromOwnReplica() {
-    return machine.node().page(port, ExcludedNodes.PATH, TIMEOUT).flatMap(ExcludedNodes::parse);
+  private Optional<T> fromOwnReplica() {
+    return machine.node().page(port, path, TIMEOUT).flatMap(parser);
   }
 
   /**
    * Two of them must agree. Any user of a node can take the port while its replica is away, and
    * must not be able to stop the other nodes.
    */
-  private Optional<ExcludedNodes> fromOtherReplicas(long now) {
+  private Optional<T> fromOtherReplicas(long now) {
     if (now - othersAsked < OTHERS_MILLIS) {
       return Optional.empty();
     }
     othersAsked = now;
     String self = machine.files().active().node();
-    List<ExcludedNodes> answers =
+    List<T> answers =
         backends.get().stream()
             .filter(backend -> !backend.name().equals(self))
             .map(Backend::host)
             .distinct()
-            .map(host -> machine.node().ask(host, port, ExcludedNodes.PATH, TIMEOUT))
-            .flatMap(answer -> ExcludedNodes.parse(HttpResponses.body(answer)).stream())
+            .map(host -> machine.node().ask(host, port, path, TIMEOUT))
+            .flatMap(answer -> parser.apply(HttpResponses.body(answer)).stream())
             .toList();
     return answers.stream().filter(one -> Collections.frequency(answers, one) >= 2).findFirst();
   }

@@ -1,0 +1,99 @@
+package dev.mainstay.operator.agent.backends;
+
+import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Keeps clients away from the node with the drain guard's permit, as long as another node can serve
+ * them. Commands are repeated, because a load balancer that starts knows none of them.
+ */
+public final class DrainWatch {
+  /** kube-vip withdraws its routes after two failed checks, which are two seconds apart. */
+  static final int WITHDRAWAL_MILLIS = 5000;
+
+  private static final long NEVER = -1;
+
+  private final Machine machine;
+  private final LoadBalancers loadBalancers;
+
+  /** False at first, because an earlier agent may have forbidden the routes. */
+  private boolean routesAllowed;
+
+  private long routesForbiddenSince = NEVER;
+  private volatile Set<String> confirmed = Set.of();
+  private volatile boolean withdrawn;
+
+  public DrainWatch(Machine machine, LoadBalancers loadBalancers) {
+    this.machine = machine;
+    this.loadBalancers = loadBalancers;
+  }
+
+  /** Adds what the last step has achieved. Safe for concurrent use. */
+  public NodeReport addTo(NodeReport report) {
+    return report.withDrained(confirmed, withdrawn);
+  }
+
+  /**
+   * Returns the servers that are not drained. {@link ExclusionWatch} enables or disables those. For
+   * one thread.
+   */
+  public List<Backend> step(LeavingNodes leaving, ExcludedNodes excluded, BackendStates states) {
+    AgentConfig active = machine.files().active();
+    boolean anotherServes =
+        states.all().stream()
+            .filter(states::isUp)
+            .map(Backend::name)
+            .anyMatch(
+                name -> !leaving.drained().contains(name) && !excluded.names().contains(name));
+    List<Backend> rest = new ArrayList<>(states.all());
+    Set<String> out = new TreeSet<>(states.all().isEmpty() ? Set.of() : leaving.drained());
+    for (Backend backend : states.all()) {
+      boolean disabled =
+          excluded.names().contains(backend.name()) || excluded.names().contains(active.node());
+      if (disabled || !leaving.drained().contains(backend.name())) {
+        continue;
+      }
+      if (anotherServes) {
+        rest.remove(backend);
+      }
+      if (!anotherServes || !loadBalancers.drain(backend)) {
+        out.remove(backend.name());
+      }
+    }
+    if (!out.equals(confirmed)) {
+      machine.log(
+          out.isEmpty()
+              ? "no API server is out for a drain any more"
+              : "node %s is drained: its API server gets no clients"
+                  .formatted(String.join(", ", out)));
+    }
+    confirmed = out;
+    withdrawn = active.vips().stream().anyMatch(Vip::routed) && withdraw(active, leaving);
+    return rest;
+  }
+
+  /** Returns whether kube-vip has had the time to withdraw this node's routes. */
+  private boolean withdraw(AgentConfig active, LeavingNodes leaving) {
+    if (!leaving.drained().contains(active.node())
+        || !active.vips().stream().map(Vip::address).allMatch(leaving.announced()::contains)) {
+      routesAllowed = routesAllowed || loadBalancers.allowRoutes(true);
+      routesForbiddenSince = NEVER;
+      return false;
+    }
+    routesAllowed = false;
+    if (loadBalancers.allowRoutes(false) && routesForbiddenSince == NEVER) {
+      machine.log("this node is drained: it stops announcing the virtual IPs");
+      routesForbiddenSince = machine.time().millis();
+    }
+    return routesForbiddenSince != NEVER
+        && machine.time().millis() - routesForbiddenSince >= WITHDRAWAL_MILLIS;
+  }
+}

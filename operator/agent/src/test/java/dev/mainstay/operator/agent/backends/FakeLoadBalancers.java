@@ -1,0 +1,71 @@
+package dev.mainstay.operator.agent.backends;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Keeps what the agent has set, apart from health. */
+final class FakeLoadBalancers implements LoadBalancers {
+  final Set<String> disabled = new TreeSet<>();
+  final Set<String> ended = new TreeSet<>();
+  final Set<String> drained = new TreeSet<>();
+  boolean routes = true;
+  boolean frozen;
+  int enableCommands;
+
+  @Override
+  public List<Backend> backends() {
+    return Backend.parse("cp-1 192.0.2.11 6443\ncp-2 192.0.2.12 6443\ncp-3 192.0.2.13 6443\n");
+  }
+
+  @Override
+  public void disable(Backend backend) {
+    disabled.add(backend.name());
+  }
+
+  @Override
+  public boolean enable(Backend backend) {
+    enableCommands++;
+    if (!frozen) {
+      disabled.remove(backend.name());
+      drained.remove(backend.name());
+    }
+    return !frozen;
+  }
+
+  @Override
+  public boolean drain(Backend backend) {
+    if (!frozen) {
+      disabled.remove(backend.name());
+      drained.add(backend.name());
+    }
+    return !frozen;
+  }
+
+  @Override
+  public boolean allowRoutes(boolean allowed) {
+    routes = allowed;
+    return true;
+  }
+
+  @Override
+  public void endConnections(Backend backend) {
+    ended.add(backend.name());
+  }
+
+  @Override
+  public String check(Backend backend, Duration timeout) {
+    throw new AssertionError("an exclusion does not depend on health");
+  }
+
+  @Override
+  public void markDown(Backend backend) {
+    throw new AssertionError("the next health check would undo this");
+  }
+
+  @Override
+  public void markUp(Backend backend) {
+    throw new AssertionError("health checks decide this");
+  }
+}

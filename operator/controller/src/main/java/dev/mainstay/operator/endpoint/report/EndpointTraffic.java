@@ -1,0 +1,111 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.observe.Drain;
+import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.NodeTraffic;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells node agents and reconciler which node is drained, and collects their results. */
+public final class EndpointTraffic implements NodeTraffic {
+  /** An endpoint at rest is seldom reconciled, so a question starts a reconcile this often. */
+  private static final Duration REFRESH = Duration.ofMillis(400);
+
+  /** An older answer is from an earlier term as leader, or the reconciles fail. */
+  static final Duration VALID = Duration.ofSeconds(10);
+
+  private final EndpointObserver observer;
+  private final Clock clock;
+  private volatile boolean told;
+
+  public EndpointTraffic(EndpointObserver observer, Clock clock) {
+    this.observer = observer;
+    this.clock = clock;
+  }
+
+  @Override
+  public void permit(Optional<String> node) {
+    change(drain -> new Drain(node, drain.gone()));
+    told = true;
+  }
+
+  @Override
+  public void gone(Set<String> nodes) {
+    change(drain -> new Drain(drain.permit(), nodes));
+  }
+
+  private void change(UnaryOperator<Drain> change) {
+    if (observer.drains().change(change)) {
+      observer.endpoints().forEach(observer::changed);
+    }
+  }
+
+  @Override
+  public NodeTraffic.Progress progress(String node) {
+    List<String> waiting = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    for (String endpoint : observer.endpoints()) {
+      Optional<Answer> answer =
+          observer.drains().answer(endpoint, node).filter(a -> isYounger(a, VALID));
+      if (answer.isPresent()) {
+        waiting.addAll(answer.get().progress().waiting());
+        skipped.addAll(answer.get().progress().skipped());
+      } else {
+        waiting.add(
+            "ControlPlaneEndpoint %s has not been reconciled yet. If that lasts, look at its conditions."
+                .formatted(endpoint));
+      }
+      if (answer.filter(a -> isYounger(a, REFRESH)).isEmpty()) {
+        observer.changed(endpoint);
+      }
+    }
+    return new NodeTraffic.Progress(waiting, skipped);
+  }
+
+  private boolean isYounger(Answer answer, Duration age) {
+    return Duration.between(answer.at(), clock.instant()).abs().compareTo(age) < 0;
+  }
+
+  /**
+   * The page for the node agents. It is empty until the permit is known, or a replica that starts
+   * would bring the drained API server back.
+   *
+   * @param refusing nodes whose etcd member refuses connections
+   */
+  public Optional<String> page(Set<String> refusing) {
+    if (!told) {
+      return Optional.empty();
+    }
+    Drain drain = observer.drains().current();
+    Set<IpAddress> announced =
+        drain.permit().isEmpty()
+            ? Set.of()
+            : observer.endpoints().stream()
+                .flatMap(name -> announcedElsewhere(observer.view(name), drain, clock.instant()))
+                .collect(Collectors.toSet());
+    Set<String> drained = drain.permit().map(Set::of).orElse(Set.of());
+    return Optional.of(new LeavingNodes(drained, announced, refusing).page());
+  }
+
+  static Stream<IpAddress> announcedElsewhere(EndpointView view, Drain drain, Instant now) {
+    return view.nodes().values().stream()
+        .filter(sight -> !drain.permits(sight.node()))
+        .flatMap(sight -> sight.fresh(now).stream())
+        .flatMap(report -> report.vrrp().stream())
+        .filter(vrrp -> vrrp.routed() && vrrp.master())
+        .map(NodeReport.Vrrp::address);
+  }
+}

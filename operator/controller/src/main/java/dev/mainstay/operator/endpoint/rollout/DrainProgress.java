@@ -1,0 +1,176 @@
+package dev.mainstay.operator.endpoint.rollout;
+
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.NodeTraffic.Progress;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides whether the clients of one endpoint have left a node, and cannot come back. Pure. */
+public final class DrainProgress {
+  /** The new holder wakes the clients of the old one within this time. */
+  static final Duration WAKE_UP = Duration.ofMillis(1500);
+
+  private final Snapshot seen;
+  private final Outcome outcome;
+  private final String node;
+  private final Map<String, NodeReport> reports;
+  private final List<String> waiting = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
+
+  private DrainProgress(Snapshot seen, Outcome outcome, String node) {
+    this.seen = seen;
+    this.outcome = outcome;
+    this.node = node;
+    this.reports = seen.reports();
+  }
+
+  /** {@code node}: has the permit. */
+  public static Progress of(Snapshot seen, Outcome outcome, String node) {
+    boolean serves = !seen.served().isEmpty() || !seen.nodeConfigs().isEmpty();
+    boolean uses = seen.nodes().containsKey(node) || seen.nodeConfigs().containsKey(node);
+    return serves && uses ? new DrainProgress(seen, outcome, node).judge() : Progress.LEFT;
+  }
+
+  private Progress judge() {
+    if (seen.spec().paused()) {
+      add(waiting, "spec.paused is true, so nothing is moved. Set it to false to go on.");
+    } else {
+      apiServer();
+      addresses();
+    }
+    return new Progress(waiting, skipped);
+  }
+
+  /** The node's own load balancers do not count, because they lose their clients anyway. */
+  private void apiServer() {
+    if (outcome.plan().backends().stream().allMatch(backend -> backend.name().equals(node))) {
+      add(skipped, "%s has the only API server, which stays in use.".formatted(node));
+      return;
+    }
+    for (String other : seen.nodes().keySet()) {
+      if (!other.equals(node) && seen.nodeConfigs().containsKey(other)) {
+        confirmation(other);
+      }
+    }
+  }
+
+  private void confirmation(String other) {
+    NodeReport report = reports.get(other);
+    boolean holds = seen.holders().nodes().contains(other);
+    if (report == null) {
+      if (holds || (seen.ready(other) && !seen.drain().releases(other))) {
+        silent(other);
+      }
+    } else if (report.drained() == null) {
+      tooOld(other, "take an API server out");
+    } else if (!report.drained().contains(node) && (holds || report.healthyLoadBalancers() > 0)) {
+      add(
+          waiting,
+          "the load balancers of %s still use the API server of %s.".formatted(other, node)
+              + " If that lasts, check that both reach another one, and that the operator's pod on"
+              + " %s runs.".formatted(other));
+    }
+  }
+
+  private void addresses() {
+    List<IpAddress> fixed =
+        outcome.plan().instances().stream()
+            .filter(i -> i.candidates().size() == 1 && i.candidate(node).isPresent())
+            .map(VrrpPlan.Instance::address)
+            .toList();
+    if (!fixed.isEmpty()) {
+      add(
+          skipped,
+          "only %s can hold virtual IP %s, which will go down with it."
+              .formatted(node, IpAddress.join(", ", fixed)));
+    }
+    if (seen.spec().routed()) {
+      if (fixed.isEmpty()) {
+        routes();
+      }
+    } else if (!fixed.containsAll(seen.addresses())) {
+      obstacle(fixed).ifPresent(why -> add(waiting, why + " " + outcome.step().description()));
+    }
+  }
+
+  private Optional<String> obstacle(List<IpAddress> fixed) {
+    if (seen.addresses().stream().anyMatch(address -> !fixed.contains(address) && holds(address))) {
+      return Optional.of("%s still holds a virtual IP.".formatted(node));
+    }
+    if (Optional.ofNullable(outcome.switchover())
+        .map(SwitchoverStatus::run)
+        .filter(this::disturbs)
+        .isPresent()) {
+      return Optional.of("the clients have not settled after a switchover yet.");
+    }
+    return mayPreempt()
+        ? Optional.of("%s could still take a virtual IP back.".formatted(node))
+        : Optional.empty();
+  }
+
+  private boolean holds(IpAddress address) {
+    HolderSight sight = seen.holders().own();
+    return node.equals(sight.answers().get(address))
+        || sight.kernels().getOrDefault(address, Set.of()).contains(node)
+        || sight.claims().getOrDefault(address, Set.of()).contains(node);
+  }
+
+  /** A move between other nodes counts too, because it resets all connections. */
+  private boolean disturbs(SwitchoverRun run) {
+    return run.endedAt() == null
+        || Duration.between(SwitchoverEnd.at(run), seen.now()).abs().compareTo(WAKE_UP) < 0;
+  }
+
+  /** What an earlier configuration allows is not known, so the written one has to run. */
+  private boolean mayPreempt() {
+    String written = seen.nodeConfigs().get(node);
+    String running = seen.running().get(node);
+    return written != null
+        && running != null
+        && (NodeConfig.read(written).preempts()
+            || (!running.isEmpty() && !running.equals(ConfigHash.of(written))));
+  }
+
+  private void routes() {
+    NodeReport report = reports.get(node);
+    if (report == null) {
+      if (seen.ready(node)) {
+        silent(node);
+      }
+    } else if (report.drained() == null) {
+      tooOld(node, "withdraw its routes");
+    } else if (!report.held().isEmpty()) {
+      add(
+          waiting,
+          "%s still announces the virtual IPs. If that lasts, check that another node does."
+              .formatted(node));
+    }
+  }
+
+  private void silent(String agent) {
+    add(waiting, "the agent of %s does not report. Look at its vip pod.".formatted(agent));
+  }
+
+  private void tooOld(String agent, String task) {
+    add(
+        skipped,
+        "the agent of %s is too old to %s. Let it run the operator's version."
+            .formatted(agent, task));
+  }
+
+  private void add(List<String> messages, String text) {
+    messages.add("ControlPlaneEndpoint %s: %s".formatted(seen.name(), text.strip()));
+  }
+}

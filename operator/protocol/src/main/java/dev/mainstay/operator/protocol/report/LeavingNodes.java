@@ -1,0 +1,65 @@
+package dev.mainstay.operator.protocol.report;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The nodes whose API server is about to stop serving. A replica tells the node agents. Unlike
+ * {@link ExcludedNodes}, such a server stays the last resort.
+ *
+ * @param drained the node with the drain guard's permit, if there is one
+ * @param announced virtual IPs that another node than the drained one announces by BGP
+ * @param refusing nodes whose etcd member refuses connections while the others have a quorum
+ */
+public record LeavingNodes(Set<String> drained, Set<IpAddress> announced, Set<String> refusing) {
+  public static final LeavingNodes NONE = new LeavingNodes(Set.of(), Set.of(), Set.of());
+
+  /** Of the replica's page. It answers 503 until the replica knows the resources. */
+  public static final String PATH = "/leaving";
+
+  private static final String FIRST_LINE = "mainstay-leaving 1";
+  private static final String LAST_LINE = "end";
+  private static final String DRAINED = "drained ";
+  private static final String ANNOUNCED = "announced ";
+  private static final String REFUSING = "refusing ";
+  private static final Pattern VALUE = Pattern.compile("[a-z0-9.:-]{1,253}");
+
+  public LeavingNodes {
+    drained = Collections.unmodifiableSortedSet(new TreeSet<>(drained));
+    announced = Collections.unmodifiableSortedSet(new TreeSet<>(announced));
+    refusing = Collections.unmodifiableSortedSet(new TreeSet<>(refusing));
+  }
+
+  public String page() {
+    var page = new StringBuilder(FIRST_LINE).append('\n');
+    drained.forEach(node -> page.append(DRAINED).append(node).append('\n'));
+    announced.forEach(address -> page.append(ANNOUNCED).append(address).append('\n'));
+    refusing.forEach(node -> page.append(REFUSING).append(node).append('\n'));
+    return page.append(LAST_LINE).append('\n').toString();
+  }
+
+  /** Empty if the page is cut off, or comes from another program. Unknown lines are ignored. */
+  public static Optional<LeavingNodes> parse(String page) {
+    if (!page.startsWith(FIRST_LINE + "\n") || !page.endsWith("\n" + LAST_LINE + "\n")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new LeavingNodes(
+            Set.copyOf(values(page, DRAINED)),
+            Set.copyOf(IpAddress.parseAll(values(page, ANNOUNCED))),
+            Set.copyOf(values(page, REFUSING))));
+  }
+
+  private static List<String> values(String page, String key) {
+    return page.lines()
+        .filter(line -> line.startsWith(key))
+        .map(line -> line.substring(key.length()))
+        .filter(VALUE.asMatchPredicate())
+        .toList();
+  }
+}
