@@ -2,6 +2,7 @@ package dev.mainstay.e2e.clients;
 
 import dev.mainstay.e2e.clients.Writes.Write;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
@@ -87,12 +88,23 @@ public final class WriteLoad implements AutoCloseable {
 
   /** Waits until a further write has succeeded on each connection, for at most two minutes. */
   public void awaitWorking() {
-    Instant now = Instant.now();
-    Waiting.until(
-        "a write succeeds on each of the " + CONNECTIONS + " connections",
-        LIMIT,
-        pace,
-        () -> writers.reversed().stream().limit(CONNECTIONS).allMatch(w -> w.succeededAfter(now)));
+    if (!worksWithin(LIMIT)) {
+      throw new LabException(
+          "a connection had no successful write in %d s; the last failures: %s"
+              .formatted(LIMIT.toSeconds(), sentSince(Instant.now().minus(pace)).failed()));
+    }
+  }
+
+  /** Waits until a further write has succeeded on each connection. False after the limit. */
+  public boolean worksWithin(Duration limit) {
+    Instant began = Instant.now();
+    while (!writers.reversed().stream().limit(CONNECTIONS).allMatch(w -> w.succeededAfter(began))) {
+      if (Instant.now().isAfter(began.plus(limit))) {
+        return false;
+      }
+      Waiting.sleep(pace);
+    }
+    return true;
   }
 
   /** Returns the writes that were sent from then until now. Waits until they have ended. */

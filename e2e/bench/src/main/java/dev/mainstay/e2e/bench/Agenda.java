@@ -79,9 +79,13 @@ record Agenda(List<Todo> todo, List<RowKey> replaced) {
 
   /** Returns a system's runs with the rows taking turns, so that a stopped series has all rows. */
   List<Turn> roundRobin(MeasuredSystem system) {
+    return rowByRow(system).stream().sorted(Comparator.comparingInt(Turn::number)).toList();
+  }
+
+  /** Returns a system's runs, with those of one row directly after each other. */
+  List<Turn> rowByRow(MeasuredSystem system) {
     return of(system).stream()
         .flatMap(t -> IntStream.rangeClosed(t.have() + 1, t.wanted()).mapToObj(n -> new Turn(t, n)))
-        .sorted(Comparator.comparingInt(Turn::number))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import dev.mainstay.e2e.bench.Agenda.Current;
 import dev.mainstay.e2e.bench.Agenda.Todo;
 import dev.mainstay.e2e.bench.Agenda.Turn;
 import dev.mainstay.e2e.bench.fault.Fault;
+import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.AgentFigures;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.ClientsSection;
@@ -12,6 +13,7 @@ import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
 import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.Machine;
+import dev.mainstay.e2e.bench.result.MaintenanceSection;
 import dev.mainstay.e2e.bench.result.Method;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
 import dev.mainstay.e2e.bench.result.RowKey;
@@ -27,6 +29,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Measures the fault table in its own cluster and writes it to {@code e2e/target/bench}. */
 public final class BenchMain {
@@ -44,8 +47,8 @@ public final class BenchMain {
 
   private BenchMain(BenchOptions options) {
     this.options = options;
-    this.clients = options.preset() == Preset.CLIENTS;
-    this.file = clients ? BenchFiles.CLIENTS : BenchFiles.FAILOVER;
+    this.clients = options.preset() == Preset.CLIENTS || options.preset() == Preset.MAINTENANCE;
+    this.file = options.preset().file();
     this.table = files.table(file);
   }
 
@@ -107,7 +110,11 @@ public final class BenchMain {
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
         "%n%s%nMachine: %s; load average %s. Files: %s%n",
-        clients ? clientTables(wanted) : wanted.text() + "\n" + Method.TEXT,
+        switch (options.preset()) {
+          case QUICK, FAILOVER -> wanted.text() + "\n" + Method.TEXT;
+          case CLIENTS -> clientTables(wanted);
+          case MAINTENANCE -> MaintenanceSection.table(wanted);
+        },
         machine.text(),
         Machine.load(),
         files.folder());
@@ -122,10 +129,7 @@ public final class BenchMain {
 
   private Current current(MeasuredSystem system) {
     return current.computeIfAbsent(
-        system,
-        s ->
-            new Current(
-                clients ? s.configurationForPods() : s.configuration(), Testbed.of(machine, s)));
+        system, s -> new Current(options.preset().configuration(s), Testbed.of(machine, s)));
   }
 
   private KubeadmCluster start(List<MeasuredSystem> systems) {
@@ -194,10 +198,15 @@ public final class BenchMain {
       return;
     }
     System.out.println(system.label() + ": " + current(system).configuration());
-    ClientsLab lab = ClientsLab.install(system, start(List.of(system)));
-    for (Turn turn : agenda.roundRobin(system)) {
+    KubeadmCluster cluster = start(List.of(system));
+    boolean rolling = options.preset() == Preset.MAINTENANCE;
+    BiFunction<Scenario, Integer, FaultRun> lab =
+        rolling
+            ? MaintenanceLab.install(system, cluster)::take
+            : ClientsLab.install(system, cluster)::take;
+    for (Turn turn : rolling ? agenda.rowByRow(system) : agenda.roundRobin(system)) {
       if (!timeIsUp()) {
-        add(turn, lab.take(turn.row().key().scenario(), turn.number()), agenda);
+        add(turn, lab.apply(turn.row().key().scenario(), turn.number()), agenda);
       }
     }
   }

@@ -42,7 +42,7 @@ record BenchOptions(
         --runs    runs of a row, 0 leaves it out; the others keep their number. The same text in
                   the environment variable %s is read first.
         --minutes begin no run after this time, 1 to 9999; the same call goes on later
-        --anew    drop the runs that failover.json or clients.json in e2e/target/bench has of these
+        --anew    drop the runs that the preset's JSON file in e2e/target/bench has of these
                   rows; without it they are continued if they come from this machine and these
                   images
         --keep    leave the cluster as it is at the end

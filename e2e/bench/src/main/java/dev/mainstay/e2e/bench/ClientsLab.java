@@ -45,7 +45,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     return lab;
   }
 
-  private LabNode worker() {
+  LabNode worker() {
     return cluster.nodes().getLast();
   }
 
@@ -108,7 +108,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   }
 
   /** Asks the node itself first, because a status may still show the time before the fault. */
-  private void awaitRecovered(LabNode node, List<String> containers) {
+  void awaitRecovered(LabNode node, List<String> containers) {
     String readyz = cluster.apiServer(node) + "/readyz";
     Waiting.until(
         "the API server of " + node.name() + " is ready, and these run there: " + containers,
@@ -121,7 +121,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   }
 
   /** Returns the names of the running containers. */
-  private List<String> containers(LabNode node) {
+  List<String> containers(LabNode node) {
     return cluster
         .exec(node, "crictl", "ps", "-o", "json")
         .json("crictl ps on " + node.name())

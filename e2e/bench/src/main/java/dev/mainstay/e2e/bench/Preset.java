@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.bench;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.Arrays;
@@ -17,7 +18,26 @@ enum Preset {
   /** For {@code make bench-failover}: all systems, in several hours. */
   FAILOVER,
   /** For {@code make bench-clients}: real clients with Mainstay and two competitors. */
-  CLIENTS;
+  CLIENTS,
+  /** For {@code make bench-maintenance}: planned work with the same three systems. */
+  MAINTENANCE;
+
+  /** Returns the name of the file with the runs. */
+  String file() {
+    return switch (this) {
+      case QUICK, FAILOVER -> BenchFiles.FAILOVER;
+      case CLIENTS -> BenchFiles.CLIENTS;
+      case MAINTENANCE -> BenchFiles.MAINTENANCE;
+    };
+  }
+
+  String configuration(MeasuredSystem system) {
+    return switch (this) {
+      case QUICK, FAILOVER -> system.configuration();
+      case CLIENTS -> system.configurationForPods();
+      case MAINTENANCE -> system.configurationForDrains();
+    };
+  }
 
   SortedMap<RowKey, Integer> runs() {
     SortedMap<RowKey, Integer> runs = new TreeMap<>();
@@ -35,6 +55,7 @@ enum Preset {
       case QUICK -> key.system() == MeasuredSystem.MAINSTAY_BALANCED ? quick(key.scenario()) : 0;
       case FAILOVER -> failover(key);
       case CLIENTS -> clients(key);
+      case MAINTENANCE -> maintenance(key);
     };
   }
 
@@ -58,12 +79,25 @@ enum Preset {
     return key.system().competitor() ? 3 : 10;
   }
 
+  private static int maintenance(RowKey key) {
+    Scenario scenario = key.scenario();
+    if (!MeasuredSystem.WITH_CLIENTS.contains(key.system())
+        || !(scenario.drains() || scenario == Scenario.ETCD_STOP)) {
+      return 0;
+    }
+    // A competitor has nothing that could hold a drain back, so one run shows it.
+    boolean onlyAsksWhetherItWaits =
+        scenario == Scenario.THREE_DRAINS || scenario == Scenario.UNSAFE_DRAIN;
+    return key.system().competitor() && onlyAsksWhetherItWaits ? 1 : 3;
+  }
+
   private static int quick(Scenario scenario) {
     return switch (scenario) {
       case NODE_KILL -> 10;
       case API_SERVER_KILL, HAPROXY_KILL, KEEPALIVED_KILL -> 5;
       case SWITCHOVER, ROLLOUT -> 3;
       case UPGRADE, OTHER_NODE_KILL, ETCD_STOP -> 0;
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> 0;
     };
   }
 

@@ -79,6 +79,17 @@ class BenchOptionsTest {
                 + " mainstay-ipv6/node-kill=5 mainstay-ipv6/switchover=5");
   }
 
+  @Test
+  void maintenancePresetTakesEachOfThreeNodesOnce() {
+    // When, Then
+    assertThat(shown(parse("--preset maintenance --runs kubeadm-document=0", null, null)))
+        .isEqualTo(
+            "etcd-stop=3 reboot=3 drained-restart=3 three-drains=3 unsafe-drain=3"
+                + " kube-vip-default/etcd-stop=3 kube-vip-default/reboot=3"
+                + " kube-vip-default/drained-restart=3 kube-vip-default/three-drains=1"
+                + " kube-vip-default/unsafe-drain=1");
+  }
+
   @ParameterizedTest
   @CsvSource(
       useHeadersInDisplayName = true,
@@ -120,7 +131,7 @@ class BenchOptionsTest {
           OPTIONS                              | RUNS         | MESSAGE
           --runs                               |              | --runs needs a value
           --fast                               |              | Unknown option --fast
-          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients.
+          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients, maintenance.
           --minutes 0                          |              | --minutes: "0" is not a number
           --runs node-kill                     |              | --runs: "node-kill" is not ROW=N
           --runs node-kill=-1                  |              | --runs: "node-kill=-1" is not ROW=N

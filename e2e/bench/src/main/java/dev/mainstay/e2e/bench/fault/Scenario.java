@@ -23,7 +23,15 @@ public enum Scenario {
   /** A control-plane node that is not the holder loses its power. */
   OTHER_NODE_KILL("other-node-kill", 5, 60),
   /** The etcd member on the holder is killed and stays down. */
-  ETCD_STOP("etcd-stop", 5, 50);
+  ETCD_STOP("etcd-stop", 5, 50),
+  /** etcd's leader is drained, switched off, and started again. The nodes take turns. */
+  REBOOT("reboot", 5, 120),
+  /** A node is drained, and its etcd and API server restart. The nodes take turns. */
+  DRAINED_RESTART("drained-restart", 5, 100),
+  /** All three nodes are drained at the same time. */
+  THREE_DRAINS("three-drains", 5, 60),
+  /** A node is drained while another one is dead. */
+  UNSAFE_DRAIN("unsafe-drain", 5, 100);
 
   private final String label;
   private final int timeoutSeconds;
@@ -49,14 +57,22 @@ public enum Scenario {
     return timeoutSeconds == 1;
   }
 
-  /** Whether it is measured with real clients. */
+  /** Whether it is in the table of real clients. */
   public boolean withClients() {
-    return this == NODE_KILL || this == SWITCHOVER || onlyWithClients();
+    return this == NODE_KILL || this == SWITCHOVER || this == OTHER_NODE_KILL || this == ETCD_STOP;
   }
 
   /** Whether it is left out of the table of new connections. */
   public boolean onlyWithClients() {
-    return this == OTHER_NODE_KILL || this == ETCD_STOP;
+    return this == OTHER_NODE_KILL || this == ETCD_STOP || drains();
+  }
+
+  /** Whether a node is drained. These scenarios have several steps, and no {@link Fault}. */
+  public boolean drains() {
+    return this == REBOOT
+        || this == DRAINED_RESTART
+        || this == THREE_DRAINS
+        || this == UNSAFE_DRAIN;
   }
 
   /** Whether keepalived's timers influence the result. */

@@ -23,6 +23,9 @@ public record BenchFiles(Path folder) {
   /** The table of real clients. */
   public static final String CLIENTS = "clients.json";
 
+  /** The table of planned work. */
+  public static final String MAINTENANCE = "maintenance.json";
+
   private static final String THROUGHPUT = "throughput.json";
   private static final String IDLE = "idle.json";
   private static final String SERVICES = "services.json";
@@ -122,7 +125,8 @@ public record BenchFiles(Path folder) {
     ClientsChart.of(clients).ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
     try {
       String before = Files.exists(page) ? Files.readString(page) : "";
-      write(page, BenchmarksPage.of(before, table(FAILOVER), throughput(), idle(), clients));
+      String planned = MaintenanceSection.into(before, table(MAINTENANCE));
+      write(page, BenchmarksPage.of(planned, table(FAILOVER), throughput(), idle(), clients));
     } catch (IOException e) {
       throw new LabException("cannot read " + page, e);
     }

@@ -43,6 +43,7 @@ public final class BenchmarksPage {
                     ? section(before, ClientsSection.HEADING)
                     : ClientsSection.of(ipv4),
                 ipv6.rows().isEmpty() ? section(before, Ipv6Section.HEADING) : Ipv6Section.of(ipv6),
+                section(before, MaintenanceSection.HEADING),
                 table.rows().isEmpty() ? section(before, FAILOVER) : failover(table),
                 throughput
                     .map(ThroughputSection::of)

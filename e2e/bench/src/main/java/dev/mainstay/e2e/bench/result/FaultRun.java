@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.result;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mainstay.e2e.clients.Gap;
+import dev.mainstay.e2e.clients.Writes;
 import dev.mainstay.e2e.lab.OutageReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts how often the run was measured; only the last measurement counts
  * @param elapsedSeconds length of the whole run, including the repair
  * @param clients what real clients noticed; null if the run had none
+ * @param drains null if no node was drained
  */
 @JsonPropertyOrder({
   "at",
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
   "over",
   "attempts",
   "elapsedSeconds",
-  "clients"
+  "clients",
+  "drains"
 })
 public record FaultRun(
     String at,
@@ -52,7 +55,8 @@ public record FaultRun(
     boolean over,
     int attempts,
     long elapsedSeconds,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Drains drains) {
 
   /**
    * More than two intervals of the probe. If an attempt starts later, the machine was overloaded.
@@ -80,7 +84,27 @@ public record FaultRun(
         seen.outages().stream().allMatch(OutageReport.Outage::over),
         1,
         elapsed.toSeconds(),
+        null,
         null);
+  }
+
+  /** A run that is measured with writes over open connections, in place of the probe. */
+  public static FaultRun ofWrites(
+      Instant struck, Writes writes, boolean over, @Nullable Drains drains, Duration elapsed) {
+    return new FaultRun(
+        struck.toString(),
+        writes.longestHang().toMillis(),
+        writes.failingFor().toMillis(),
+        writes.count(),
+        writes.failed().size(),
+        0,
+        null,
+        0,
+        over,
+        1,
+        elapsed.toSeconds(),
+        null,
+        drains);
   }
 
   /** Returns whether the probe was late. The figures are then doubtful. */
@@ -130,7 +154,8 @@ public record FaultRun(
         over,
         count,
         elapsedSeconds,
-        times);
+        times,
+        drains);
   }
 
   /** Returns one line for the console. */
@@ -148,6 +173,7 @@ public record FaultRun(
                     + (attempts > 1 ? ", attempt " + attempts : "")
                     + (over ? "" : ", NOT OVER"),
                 elapsedSeconds)
-        + (clients == null ? "" : "; " + clients.text());
+        + (clients == null ? "" : "; " + clients.text())
+        + (drains == null ? "" : "; " + drains);
   }
 }

@@ -97,6 +97,7 @@ final class BgpInstallation implements Installation {
       case ETCD_STOP -> List.of(new EtcdStop(cluster));
       case API_SERVER_KILL -> List.of(ProcessKill.apiServer(cluster));
       case HAPROXY_KILL, KEEPALIVED_KILL, SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
     };
   }
 }

@@ -22,6 +22,14 @@ public interface Installation {
     install();
   }
 
+  /** Like {@link #install}, and also guards drains if the system can do that. */
+  default void installForDrains() {
+    install();
+  }
+
+  /** After {@link #installForDrains}, waits until the system would let any one node go. */
+  default void awaitDrainable() {}
+
   /** Removes the system completely, so that the next one has the whole machine. */
   void remove();
 

@@ -126,6 +126,7 @@ final class KubeadmDocument extends StaticPodPeer implements Competitor {
       case HAPROXY_KILL -> List.of(ProcessKill.haproxy(cluster(), PORT));
       case KEEPALIVED_KILL -> List.of(ProcessKill.keepalived(cluster()));
       case SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
     };
   }
 }

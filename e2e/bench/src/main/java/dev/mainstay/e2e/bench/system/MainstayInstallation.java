@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.system;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
@@ -109,6 +110,17 @@ public final class MainstayInstallation implements Installation {
   }
 
   @Override
+  public void installForDrains() {
+    install(List.of(DrainGuard.RIGHTS));
+    new DrainGuard(mainstay()).turnOn();
+  }
+
+  @Override
+  public void awaitDrainable() {
+    new DrainGuard(mainstay()).awaitIdle();
+  }
+
+  @Override
   public void remove() {
     cluster.kubectl("delete", "cpep", "main", "--wait=false").orThrow("delete cpep");
     Waiting.until(
@@ -180,6 +192,7 @@ public final class MainstayInstallation implements Installation {
       case KEEPALIVED_KILL -> List.of(ProcessKill.keepalived(cluster));
       case SWITCHOVER -> List.of(new Switchover(mainstay()));
       case ROLLOUT -> List.of(new RollOut(mainstay(), List.of(idleSeconds(600), idleSeconds(900))));
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
       case UPGRADE -> {
         NextImage.tag(mainstay());
         yield List.of(

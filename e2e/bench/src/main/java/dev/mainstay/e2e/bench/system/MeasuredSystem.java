@@ -100,6 +100,11 @@ public enum MeasuredSystem {
             + configuration();
   }
 
+  /** Describes the configuration after {@link Installation#installForDrains}. */
+  public String configurationForDrains() {
+    return competitor() ? configuration() : "spec.disruption.guard true, " + configuration();
+  }
+
   /** Whether the scenario applies. For example, kube-vip has no HAProxy that could be killed. */
   public boolean supports(Scenario scenario) {
     if (withIpv6()) {
@@ -111,6 +116,7 @@ public enum MeasuredSystem {
       case SWITCHOVER -> mainstay() || this == MAINSTAY_KUBE_VIP;
       case KEEPALIVED_KILL -> mainstay() || this == KUBEADM_DOCUMENT;
       case ROLLOUT, UPGRADE -> mainstay();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> WITH_CLIENTS.contains(this);
     };
   }
 

@@ -22,7 +22,7 @@ class FaultRunTest {
   }
 
   private static FaultRun late(long millis) {
-    return new FaultRun(START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null);
+    return new FaultRun(START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null, null);
   }
 
   @Test
@@ -44,7 +44,8 @@ class FaultRunTest {
 
     // Then
     assertThat(run)
-        .isEqualTo(new FaultRun(START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null));
+        .isEqualTo(
+            new FaultRun(START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null, null));
     assertThat(run.text())
         .isEqualTo(
             "outage   340 ms, the last failure after   380 ms,    3 of     6 failed,"

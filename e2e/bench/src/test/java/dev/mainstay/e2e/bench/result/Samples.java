@@ -43,6 +43,7 @@ public final class Samples {
         true,
         1,
         seconds,
+        null,
         null);
   }
 }
