@@ -9,6 +9,7 @@ import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,15 @@ public final class EtcdCallException extends Exception {
     return getCause() instanceof StatusRuntimeException e
         && (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED
             || text(e).contains("user name is empty"));
+  }
+
+  /** Whether etcd has users, and ours may not make this call. Retrying does not help. */
+  public boolean denied() {
+    // For calls that need root, etcd has several texts and status codes.
+    return deniedAfterQuorum()
+        || (getCause() instanceof StatusRuntimeException e
+            && Stream.of("permission denied", "user name not found", "user not found")
+                .anyMatch(text(e)::contains));
   }
 
   /** Turns an error of gRPC into one of ours. */

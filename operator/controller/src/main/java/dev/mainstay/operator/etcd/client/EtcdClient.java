@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All requests of Mainstay to etcd. None of them changes anything. There is no request for alarms,
- * because up to etcd 3.7 it would be a raft proposal. Thread-safe.
+ * All requests of Mainstay to etcd. Only {@link #moveLeader} changes anything. There is no request
+ * for alarms, because up to etcd 3.7 it would be a raft proposal. Thread-safe.
  *
  * <p>Every call goes to exactly one member. {@code clientUrl} has the scheme https, a host and a
  * port. {@code timeout} is more than 0 ms, and covers the whole call with connection and TLS
@@ -59,6 +59,15 @@ public interface EtcdClient extends AutoCloseable {
    *     {@code linearizable=false}, since 3.5</a>
    */
   MemberView localMembers(URI clientUrl, Duration timeout) throws EtcdCallException;
+
+  /**
+   * Asks the leader to hand over to the voter {@code targetId}, and returns when that one leads.
+   * etcd drops writes meanwhile.
+   *
+   * @throws EtcdCallException if the member does not lead, the target is no voter, or etcd has
+   *     users and ours is not root. After a timeout the move may still happen. Retrying is safe.
+   */
+  void moveLeader(URI leaderUrl, long targetId, Duration timeout) throws EtcdCallException;
 
   /**
    * Reads the metrics of a member from {@code /metrics} on its client port. The page is not part of

@@ -9,6 +9,7 @@ import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
 import dev.mainstay.operator.etcd.client.pb.MemberListRequest;
 import dev.mainstay.operator.etcd.client.pb.MemberListResponse;
+import dev.mainstay.operator.etcd.client.pb.MoveLeaderRequest;
 import dev.mainstay.operator.etcd.client.pb.RangeRequest;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
 import dev.mainstay.operator.etcd.client.pb.StatusRequest;
@@ -191,6 +192,12 @@ public final class GrpcEtcdClient implements EtcdClient {
                         m.getPeerURLsList(),
                         m.getClientURLsList()))
             .toList());
+  }
+
+  @Override
+  public void moveLeader(URI leaderUrl, long targetId, Duration timeout) throws EtcdCallException {
+    var request = MoveLeaderRequest.newBuilder().setTargetID(targetId).build();
+    var _ = call(leaderUrl, timeout, MaintenanceGrpc.getMoveLeaderMethod(), request, false);
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** The client for etcd. It only reads, and keeps one connection for each member. */
+/** The client for etcd. It keeps one connection for each member. */
 @NullMarked
 package dev.mainstay.operator.etcd.client;
 

@@ -5,6 +5,8 @@ import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
 import dev.mainstay.operator.etcd.client.pb.MemberListRequest;
 import dev.mainstay.operator.etcd.client.pb.MemberListResponse;
+import dev.mainstay.operator.etcd.client.pb.MoveLeaderRequest;
+import dev.mainstay.operator.etcd.client.pb.MoveLeaderResponse;
 import dev.mainstay.operator.etcd.client.pb.RangeRequest;
 import dev.mainstay.operator.etcd.client.pb.RangeResponse;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
@@ -61,6 +63,15 @@ public final class FakeEtcd implements AutoCloseable {
 
   /** The server certificate of members that are started later. */
   public volatile String certificate = "server";
+
+  /** Id of the leader. */
+  public volatile long leader = 1;
+
+  /** The raft term. Each move of the leader begins a new one. */
+  public final AtomicInteger term = new AtomicInteger(7);
+
+  /** Whether the client lacks the right to move the leader. */
+  public volatile boolean movesDenied;
 
   private final int port;
   private final Map<Integer, Server> servers = new ConcurrentHashMap<>();
@@ -161,7 +172,11 @@ public final class FakeEtcd implements AutoCloseable {
 
   private ResponseHeader header(int i) {
     long cluster = mode(i) == Mode.OTHER_CLUSTER ? 0xBAD : 0xC1;
-    return ResponseHeader.newBuilder().setClusterId(cluster).setMemberId(i).setRaftTerm(7).build();
+    return ResponseHeader.newBuilder()
+        .setClusterId(cluster)
+        .setMemberId(i)
+        .setRaftTerm(term.get())
+        .build();
   }
 
   private MemberListResponse memberList(int i) {
@@ -238,6 +253,22 @@ public final class FakeEtcd implements AutoCloseable {
     }
 
     @Override
+    public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> to) {
+      if (called(i, "move leader") == Mode.HANGING) {
+        return;
+      }
+      if (movesDenied) {
+        fail(to, Status.PERMISSION_DENIED, "etcdserver: permission denied");
+      } else if (i != leader) {
+        fail(to, Status.FAILED_PRECONDITION, "etcdserver: not leader");
+      } else {
+        leader = request.getTargetID();
+        term.incrementAndGet();
+        answer(to, MoveLeaderResponse.getDefaultInstance());
+      }
+    }
+
+    @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
       Mode mode = called(i, "status");
       if (mode != Mode.HANGING) {
@@ -246,8 +277,8 @@ public final class FakeEtcd implements AutoCloseable {
             StatusResponse.newBuilder()
                 .setHeader(header(i))
                 .setVersion("3.6.4")
-                .setLeader(mode == Mode.ISOLATED ? 0 : 1)
-                .setRaftTerm(7)
+                .setLeader(mode == Mode.ISOLATED ? 0 : leader)
+                .setRaftTerm(term.get())
                 .setRaftAppliedIndex(100)
                 .setIsLearner(mode == Mode.LEARNER)
                 .addAllErrors(alarms)

@@ -115,5 +115,10 @@ class InstantEtcd implements EtcdClient {
   }
 
   @Override
+  public void moveLeader(URI leaderUrl, long targetId, Duration timeout) {
+    throw new AssertionError("observing must not change etcd");
+  }
+
+  @Override
   public void close() {}
 }
