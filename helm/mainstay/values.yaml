@@ -108,6 +108,11 @@ backup:
   # Whether the cluster's CAs, its key for tokens and its encryption configuration go off-site too.
   keys: true
 
+maintenance:
+  # Lets an EtcdTopology have spec.disruption.guard. The operator may then create pods and
+  # PodDisruptionBudgets in its namespace, and moves etcd's leadership off a node that is drained.
+  enabled: false
+
 monitors:
   # PodMonitors of the Prometheus operator, for the metrics of the operator and of the nodes. Off: they
   # need its CRD PodMonitor.

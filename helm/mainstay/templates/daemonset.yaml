@@ -150,6 +150,9 @@ spec:
         {{- if (.Values.backup).enabled }}
         - {name: MAINSTAY_BACKUP, value: {{ include "mainstay.backup" . | quote }}}
         {{- end }}
+        {{- if (.Values.maintenance).enabled }}
+        - {name: MAINSTAY_MAINTENANCE, value: "true"}
+        {{- end }}
         {{- if (.Values.addressPools).enabled }}
         - {name: MAINSTAY_ADDRESS_POOLS, value: {{ if .Values.addressPools.servicesWithoutClass }}all{{ else }}class{{ end }}}
         {{- end }}

@@ -19,11 +19,17 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch, delete]
-{{- if (.Values.backup).enabled }}
-# The short-lived pods that take backups. Whoever may create DaemonSets here gains nothing by it.
+{{- if or (.Values.backup).enabled (.Values.maintenance).enabled }}
+# The pods of backups and of the drain guard. Whoever may create DaemonSets here gains nothing by it.
 - apiGroups: [""]
   resources: [pods]
   verbs: [create]
+{{- end }}
+{{- if (.Values.maintenance).enabled }}
+# The drain guard's budgets, one for each control-plane node.
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [get, list, create, delete]
 {{- end }}
 # The token that reading a status takes: this Secret and no other. A name cannot limit create.
 - apiGroups: [""]

@@ -86,6 +86,7 @@ class K3sE2E {
       strings = {
         "more/address-pool.yaml",
         "more/all-fields.yaml",
+        "more/etcd-drain-guard.yaml",
         "more/two-virtual-ips.yaml",
         "more/kubernetes-service.yaml",
         "endpoint.yaml",

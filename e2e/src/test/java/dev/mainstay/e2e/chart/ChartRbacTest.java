@@ -68,6 +68,20 @@ class ChartRbacTest {
   }
 
   @Test
+  void maintenanceAddsRightsOnlyInOwnNamespace() {
+    // When
+    List<JsonNode> enabled = Chart.render(Map.of("maintenance.enabled", true));
+
+    // Then
+    assertThat(granted(enabled))
+        .containsAll(ALLOWED)
+        .filteredOn(right -> !ALLOWED.contains(right))
+        .containsExactly(
+            "mainstay-system: /pods create",
+            "mainstay-system: policy/poddisruptionbudgets get,list,create,delete");
+  }
+
+  @Test
   void backupsAddOnlyRightsOnPods() {
     // When
     List<JsonNode> enabled = Chart.render(Map.of("backup.enabled", true));

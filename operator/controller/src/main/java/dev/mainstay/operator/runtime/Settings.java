@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.client.TlsFiles;
+import dev.mainstay.operator.etcd.guard.GuardSettings;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.cluster.PoolSettings;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
  * @param backup null unless the chart allows backups
  * @param addressPools which Services get addresses
+ * @param maintenance whether the chart allows the drain guard, and with it changes of etcd
  */
 public record Settings(
     String pod,
@@ -57,7 +59,8 @@ public record Settings(
     Path etcdSecrets,
     int etcdMetricsPort,
     @Nullable BackupSettings backup,
-    AddressPools addressPools) {
+    AddressPools addressPools,
+    boolean maintenance) {
 
   /** Which Services of type LoadBalancer get addresses. */
   public enum AddressPools {
@@ -94,7 +97,8 @@ public record Settings(
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
             reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381),
             reader.backup(),
-            reader.addressPools());
+            reader.addressPools(),
+            Boolean.parseBoolean(env.get("MAINSTAY_MAINTENANCE")));
     reader.complain();
     return settings;
   }
@@ -114,6 +118,12 @@ public record Settings(
     return Optional.of(
             new PoolSettings(addressPools == AddressPools.ALL, operands, apiPort, httpPort))
         .filter(_ -> addressPools != AddressPools.OFF);
+  }
+
+  /** Empty while the chart has maintenance turned off. */
+  Optional<GuardSettings> guard() {
+    return Optional.of(new GuardSettings(namespace, images.standard(), pullSecrets))
+        .filter(_ -> maintenance);
   }
 
   /** Whose certificates for etcd are on this node now. */

@@ -22,6 +22,17 @@ class SettingsTest {
           "MAINSTAY_KUBE_VIP_IMAGE", "example.com/kube-vip:1");
 
   @Test
+  void drainGuardNeedsTheChartsConsent() {
+    // Given
+    var env = new HashMap<>(NEEDED);
+    env.putAll(Map.of("MAINSTAY_MAINTENANCE", "true", "MAINSTAY_IMAGE_PULL_SECRETS", "one"));
+
+    // Then
+    assertThat(Settings.from(env).guard().orElseThrow().pullSecrets()).containsExactly("one");
+    assertThat(Settings.from(NEEDED).guard()).isEmpty();
+  }
+
+  @Test
   void pullSecretsAreOptional() {
     // Given
     var env = new HashMap<>(NEEDED);

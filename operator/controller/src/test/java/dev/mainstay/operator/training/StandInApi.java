@@ -31,6 +31,11 @@ public final class StandInApi implements AutoCloseable {
     return new KubernetesClientBuilder().withConfig(config).build();
   }
 
+  /** From now on, such requests get the status 403. */
+  public void forbid(String method, String resources) {
+    server.refuse(new Refusal(method, resources, 403, Integer.MAX_VALUE));
+  }
+
   @Override
   public void close() throws IOException {
     server.close();

@@ -111,18 +111,22 @@ final class StandInApiServer implements AutoCloseable {
     }
   }
 
-  /** Whether the request creates an object that exists already, or changes an old version. */
+  /**
+   * Whether the request creates an object that exists already, or changes an old version or UID.
+   */
   private boolean conflicts(ApiRequest request) throws IOException {
     if (request.method().equals("GET")) {
       return false;
     }
     JsonNode metadata = request.json().path("metadata");
+    String uid = request.json().at("/preconditions/uid").asText();
     String version = metadata.path("resourceVersion").asText();
     return objects
         .get(request.collection(), request.name().orElse(metadata.path("name").asText()))
         .filter(
             old ->
                 request.method().equals("POST")
+                    || (!uid.isEmpty() && !uid.equals(old.at("/metadata/uid").asText()))
                     || (!version.isEmpty()
                         && !version.equals(old.at("/metadata/resourceVersion").asText())))
         .isPresent();

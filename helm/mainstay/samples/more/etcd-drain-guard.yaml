@@ -1,0 +1,10 @@
+# etcd.yaml with the drain guard: the drain of a control-plane node ends only when the node may be
+# switched off. It needs the chart's value maintenance.enabled=true.
+apiVersion: mainstay.dev/v1alpha1
+kind: EtcdTopology
+metadata:
+  name: main
+spec:
+  topology: Stacked
+  disruption:
+    guard: true
