@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.observe;
 
+import dev.mainstay.api.v1alpha1.GuardStatus.LeaderMove;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.status.Layout;
@@ -26,6 +27,7 @@ import java.util.Map;
  *     external etcd; there may be thousands
  * @param layout which certificates the sidecar found; OTHER with an external etcd
  * @param electionTimeoutSeconds of etcd; 0 if the resource does not say
+ * @param leaderMoves those that the operator asked for, from the status of the resource
  */
 public record EtcdTargets(
     String topology,
@@ -40,17 +42,69 @@ public record EtcdTargets(
     boolean allowEven,
     List<NodeFact> otherNodes,
     Layout layout,
-    int electionTimeoutSeconds) {
+    int electionTimeoutSeconds,
+    List<LeaderMove> leaderMoves) {
   /** An election begins after up to two timeouts, and a split vote needs a second one. */
   private static final int ELECTION_TIMEOUTS = 5;
 
   public EtcdTargets {
     nodes = List.copyOf(nodes);
     endpoints = List.copyOf(endpoints);
-    // These three are missing in the file of an older version.
+    // These four are missing in the file of an older version.
     zones = zones == null ? Map.of() : Map.copyOf(zones);
     otherNodes = otherNodes == null ? List.of() : List.copyOf(otherNodes);
     layout = layout == null ? Layout.OTHER : layout;
+    leaderMoves = leaderMoves == null ? List.of() : List.copyOf(leaderMoves);
+  }
+
+  /** Without moves of the leader. */
+  public EtcdTargets(
+      String topology,
+      int clientPort,
+      List<NodeFact> nodes,
+      boolean apiReachable,
+      int minFaultTolerance,
+      List<URI> endpoints,
+      Map<String, String> zones,
+      int expectedMembers,
+      boolean requireZoneTolerance,
+      boolean allowEven,
+      List<NodeFact> otherNodes,
+      Layout layout,
+      int electionTimeoutSeconds) {
+    this(
+        topology,
+        clientPort,
+        nodes,
+        apiReachable,
+        minFaultTolerance,
+        endpoints,
+        zones,
+        expectedMembers,
+        requireZoneTolerance,
+        allowEven,
+        otherNodes,
+        layout,
+        electionTimeoutSeconds,
+        List.of());
+  }
+
+  public EtcdTargets withLeaderMoves(List<LeaderMove> moves) {
+    return new EtcdTargets(
+        topology,
+        clientPort,
+        nodes,
+        apiReachable,
+        minFaultTolerance,
+        endpoints,
+        zones,
+        expectedMembers,
+        requireZoneTolerance,
+        allowEven,
+        otherNodes,
+        layout,
+        electionTimeoutSeconds,
+        moves);
   }
 
   /** Whether the members run on the nodes. Otherwise {@link #endpoints} names them. */
@@ -62,7 +116,8 @@ public record EtcdTargets(
   Rules rules(Duration least) {
     Duration elections = electionTimeout().multipliedBy(ELECTION_TIMEOUTS);
     Duration hold = elections.compareTo(least) > 0 ? elections : least;
-    return new Rules(hold, minFaultTolerance, expectedMembers, requireZoneTolerance, allowEven);
+    return new Rules(
+        hold, minFaultTolerance, expectedMembers, requireZoneTolerance, allowEven, leaderMoves);
   }
 
   /**
@@ -89,6 +144,7 @@ public record EtcdTargets(
         allowEven,
         otherNodes,
         stacked() ? found : Layout.OTHER,
-        electionTimeoutSeconds);
+        electionTimeoutSeconds,
+        leaderMoves);
   }
 }

@@ -1,6 +1,9 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.api.v1alpha1.GuardStatus.LeaderMove;
 import dev.mainstay.operator.etcd.quorum.TopologyView.Leader;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param bareNodes by name of a node that runs no member, since when
  * @param mixedVersions since when members run different minor versions; null while they do not
  * @param lastLeader the current leader, or the last one; null before the first
- * @param leaderChanges times of changes within {@link Rules#LEADER_CHANGES_WITHIN}, oldest first
+ * @param leaderChanges the new leaders within {@link Rules#LEADER_CHANGES_WITHIN}, oldest first
  */
 record Ages(
     Map<String, Instant> bareNodes,
     @Nullable Instant mixedVersions,
     @Nullable Leader lastLeader,
-    List<Instant> leaderChanges) {
+    List<Leader> leaderChanges) {
   static final Ages NONE = new Ages(Map.of(), null, null, List.of());
 
   private static final int MAX_CHANGES = 100;
+
+  /** After a restore the terms begin again, so an old move must not explain a new election. */
+  private static final Duration MOVE_EXPLAINS = Duration.ofHours(1);
 
   Ages {
     bareNodes = Map.copyOf(bareNodes);
@@ -82,15 +88,32 @@ record Ages(
     return parts.length < 2 ? version : parts[0] + "." + parts[1];
   }
 
+  /** Counts anew in each round, because a replica may see a change before it reads of the move. */
+  long unplannedLeaderChanges(List<LeaderMove> moves) {
+    return leaderChanges.stream()
+        .filter(leader -> moves.stream().noneMatch(move -> elected(move, leader)))
+        .count();
+  }
+
+  /** A handover takes exactly one term. */
+  private static boolean elected(LeaderMove move, Leader leader) {
+    try {
+      return leader.term() == move.term() + 1
+          && leader.since().isBefore(Instant.parse(move.time()).plus(MOVE_EXPLAINS));
+    } catch (DateTimeException e) {
+      return false; // somebody edited the status
+    }
+  }
+
   /** Also counts a change if there was no leader in between for a long time. */
-  private static List<Instant> leaderChanges(Ages before, @Nullable Leader leader, Instant now) {
-    List<Instant> changes = new ArrayList<>(before.leaderChanges);
+  private static List<Leader> leaderChanges(Ages before, @Nullable Leader leader, Instant now) {
+    List<Leader> changes = new ArrayList<>(before.leaderChanges);
     Leader last = before.lastLeader;
     if (last != null && leader != null && !leader.rulesOnFrom(last)) {
-      changes.add(now);
+      changes.add(leader);
     }
     Instant oldest = now.minus(Rules.LEADER_CHANGES_WITHIN);
-    changes.removeIf(time -> !time.isAfter(oldest));
+    changes.removeIf(change -> !change.since().isAfter(oldest));
     return changes.subList(Math.max(0, changes.size() - MAX_CHANGES), changes.size());
   }
 }

@@ -96,7 +96,10 @@ public enum Concern {
         CERTIFICATE_EXPIRING,
         seen.findings().stream()
             .anyMatch(f -> seen.endsBefore(f, now.plus(Rules.CERTIFICATE_EXPIRING))));
-    put(found, LEADER_CHURN, ages.leaderChanges().size() >= Rules.LEADER_CHANGES);
+    put(
+        found,
+        LEADER_CHURN,
+        ages.unplannedLeaderChanges(rules.leaderMoves()) >= Rules.LEADER_CHANGES);
     put(found, SLOW_FSYNC, slow(seen, Kind.WAL_FSYNC));
     put(found, SLOW_COMMIT, slow(seen, Kind.BACKEND_COMMIT));
     put(found, HIGH_PEER_LATENCY, slow(seen, Kind.PEER_ROUND_TRIP));

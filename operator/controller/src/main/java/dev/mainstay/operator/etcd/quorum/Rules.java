@@ -1,7 +1,9 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.api.v1alpha1.GuardStatus.LeaderMove;
 import dev.mainstay.operator.etcd.client.Latency;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Times and limits that decide about the state of a cluster.
@@ -13,13 +15,25 @@ import java.time.Duration;
  * @param expectedMembers how many voters there should be; 0 if the resource does not say
  * @param requireZoneTolerance whether the cluster must also survive the loss of any one zone
  * @param allowEven whether an even number of voters is intended
+ * @param leaderMoves those that the operator asked for
  */
 public record Rules(
     Duration hold,
     int minFaultTolerance,
     int expectedMembers,
     boolean requireZoneTolerance,
-    boolean allowEven) {
+    boolean allowEven,
+    List<LeaderMove> leaderMoves) {
+  /** For a cluster whose leader the operator has not moved. */
+  public Rules(
+      Duration hold,
+      int minFaultTolerance,
+      int expectedMembers,
+      boolean requireZoneTolerance,
+      boolean allowEven) {
+    this(hold, minFaultTolerance, expectedMembers, requireZoneTolerance, allowEven, List.of());
+  }
+
   /** Fits the election timeout of 1 s that kubeadm configures. */
   public static final Duration DEFAULT_HOLD = Duration.ofSeconds(10);
 
