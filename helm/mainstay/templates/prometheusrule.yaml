@@ -130,6 +130,15 @@ groups:
       summary: etcd {{ "{{ $labels.name }}" }} is slow ({{ "{{ $labels.reason }}" }}).
       description: A slow disk or network makes members lose the leader, and the API server time out. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} names the member.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdslow
+  # A replica that reaches no API server does not learn that a drain has ended.
+  - alert: MainstayDrainWaiting
+    expr: time() - max by (topology, node) (mainstay_etcd_drain_waiting_timestamp_seconds unless on (instance) mainstay_api_reachable == 0) > 1800
+    for: 0m
+    labels: {severity: warning}
+    annotations:
+      summary: The drain of {{ "{{ $labels.node }}" }} has been waiting for {{ "{{ $value | humanizeDuration }}" }}.
+      description: The drain guard holds it back. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says why. If the drain was cancelled, uncordon the node.
+      runbook_url: {{ $docs }}/alerts.md#mainstaydrainwaiting
   # The second part is for backups that the chart does not allow, which have no metrics.
   - alert: MainstayEtcdBackupOverdue
     expr: time() - max by (topology) (mainstay_etcd_backup_last_success_timestamp_seconds) > 2 * max by (topology) (mainstay_etcd_backup_interval_seconds) or max by (topology) (label_replace(mainstay_condition{type="BackupCurrent",reason="NotAllowed"}, "topology", "$1", "name", "(.*)"))

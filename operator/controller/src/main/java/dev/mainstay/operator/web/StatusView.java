@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.report.Standby;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.report.BackupLine;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.etcd.report.GuardLines;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -88,6 +89,7 @@ public record StatusView(
    * @param tolerance how many more members may fail
    * @param spacePlan the way out of a full database; null while none is needed
    * @param backup the newest backup; null without backups
+   * @param drains what the drain guard does; empty without it
    */
   public record Etcd(
       String name,
@@ -95,7 +97,8 @@ public record StatusView(
       String summary,
       Fact tolerance,
       @Nullable SpacePlan spacePlan,
-      @Nullable String backup) {}
+      @Nullable String backup,
+      List<String> drains) {}
 
   /** {@code text}: the page for terminals. */
   public static StatusView of(
@@ -254,7 +257,8 @@ public record StatusView(
             ? Fact.UNKNOWN
             : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
         report.spacePlan(),
-        status.backup() == null ? null : BackupLine.of(status.backup()));
+        status.backup() == null ? null : BackupLine.of(status.backup()),
+        GuardLines.of(status.drainGuard()));
   }
 
   private static Stream<MemberStatus> members(EtcdTopologyStatus status) {

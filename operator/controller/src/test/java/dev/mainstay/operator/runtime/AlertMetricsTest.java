@@ -17,7 +17,9 @@ import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.TestTls;
+import dev.mainstay.operator.etcd.guard.GuardSamples;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
+import dev.mainstay.operator.etcd.report.GuardMetrics;
 import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.testing.ReleasedMetrics;
@@ -166,6 +168,7 @@ class AlertMetricsTest {
       MeterRegistry tagged = new CompositeMeterRegistry().add(registry);
       tagged.config().commonTags("topology", "backed-up");
       new BackupMetrics(tagged).show(BackupSamples.status("cp-1", Instant.EPOCH));
+      new GuardMetrics(tagged).show(GuardSamples.WAITING);
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of(), List.of());
       var pools = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "");
       new PoolMetrics(registry).show(List.copyOf(pools.settle().states.values()), 0);

@@ -15,6 +15,8 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
+import dev.mainstay.operator.etcd.guard.GuardSamples;
+import dev.mainstay.operator.etcd.report.EtcdPage;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -73,6 +75,27 @@ class HtmlPageTest {
     // Then
     assertThat(html)
         .contains("It is full.", "<li>Read.</li>", "<li>Run.<pre>a &amp;&amp; b</pre></li>");
+  }
+
+  @Test
+  void bothPagesShowPermitAndWaitingDrain() throws IOException {
+    // Given
+    var disruption =
+        new EtcdTopologyStatus.Disruption(false, List.of(), "", "").withGuard(GuardSamples.WAITING);
+    EtcdTopologyStatus status = etcd("main", "{}").status().withDisruption(disruption);
+    var reports = List.of(new EtcdReport("main", "cp-3", null, null, false, status, null));
+
+    // When
+    String html = HtmlPage.of(StatusView.of("", List.of(), reports, PoolPage.EMPTY, NOW, ""));
+
+    // Then
+    for (String page : List.of(html, EtcdPage.of(reports))) {
+      assertThat(page)
+          .contains(
+              "A drain waits.",
+              "cp-1 got the permit at 1970-01-01T00:01:00Z (Released).",
+              "cp-2 has waited since 1970-01-01T00:02:00Z: Uncordon cp-1.");
+    }
   }
 
   @Test

@@ -87,6 +87,7 @@ public final class EtcdPage {
     if (status.disruption() != null) {
       line("SAFE      %s".formatted(status.disruption().message()));
     }
+    GuardLines.of(status.drainGuard()).forEach(text -> line("DRAINS    " + text));
     if (status.backup() != null) {
       line("BACKUP    " + BackupLine.of(status.backup()));
     }
