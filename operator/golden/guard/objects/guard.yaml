@@ -6,8 +6,8 @@ metadata:
     mainstay.dev/node: "cp-1"
   labels:
     app.kubernetes.io/name: "mainstay-drain-guard"
-    mainstay.dev/node: "cp-1"
     mainstay.dev/component: "drain-guard"
+    mainstay.dev/node: "cp-1"
   name: "mainstay-drain-guard-cp-1"
   namespace: "mainstay-system"
   ownerReferences:

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Describes the budget and the pods of a node. */
 final class GuardManifests {
@@ -70,7 +71,7 @@ final class GuardManifests {
   }
 
   private static Map<String, String> selector(String node, Role role) {
-    return Map.of(Labels.COMPONENT, role.component(), NODE, Role.label(node));
+    return new TreeMap<>(Map.of(Labels.COMPONENT, role.component(), NODE, Role.label(node)));
   }
 
   private static ObjectMeta metadata(String node, Role role, HasMetadata owner) {
