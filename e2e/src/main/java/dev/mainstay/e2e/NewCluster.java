@@ -37,8 +37,8 @@ public final class NewCluster {
   /** Adds the virtual IP to the first node and creates a cluster with it as the endpoint. */
   public void create() {
     if (ipv6Only()) {
-      var _ = guide.run(4);
       var _ = guide.run(5);
+      var _ = guide.run(6);
     } else {
       var _ = guide.run(0);
       var _ = guide.run(1);
@@ -71,6 +71,11 @@ public final class NewCluster {
    */
   public void protect() {
     var _ = guide.run(3);
+  }
+
+  /** Creates the EtcdTopology with the drain guard. The chart needs {@link DrainGuard#RIGHTS}. */
+  public void guardDrains() {
+    var _ = guide.run(4);
   }
 
   private boolean ipv6Only() {

@@ -59,7 +59,7 @@ class GuidesE2E {
     cluster = made.cluster();
     made.create();
     made.join();
-    mainstay = Mainstay.install(cluster);
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
 
     for (int i = 1; i <= ADOPTIONS; i++) {
       // When, then
@@ -69,6 +69,7 @@ class GuidesE2E {
         assertAddressStaysAfterDeletion();
       }
     }
+    made.guardDrains();
     assertApiSurvivesLossOfHolder();
   }
 
@@ -82,7 +83,7 @@ class GuidesE2E {
             .images(Mainstay.IMAGES)
             .certificateWithoutVirtualIps()
             .start();
-    mainstay = Mainstay.install(cluster);
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
     var guide = new Guide("existing-cluster.md", cluster);
 
     // When

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
@@ -34,7 +35,8 @@ import java.util.List;
  */
 public final class DemoMain {
   private static final String NAME = "demo";
-  private static final String FEATURES = "addressPools.enabled=true,backup.enabled=true";
+  private static final String FEATURES =
+      "addressPools.enabled=true,backup.enabled=true," + DrainGuard.RIGHTS;
   private static final Duration CALM_LIMIT = Duration.ofSeconds(10);
   private static final Duration LONG = Duration.ofMinutes(4);
 
@@ -72,11 +74,13 @@ public final class DemoMain {
     step("Installing Mainstay: helm install mainstay helm/mainstay --set " + FEATURES);
     Mainstay mainstay = Mainstay.install(cluster, FEATURES);
 
-    step("Applying the two resources: kubectl apply -f helm/mainstay/samples/");
+    step("Applying the two resources, from helm/mainstay/samples/");
+    String topology = Checkout.sample("more/etcd-drain-guard.yaml");
     print(mainstay.endpointSample());
-    print(mainstay.etcdSample());
+    print(topology);
     // The first node already has the address and keeps it.
-    mainstay.applySamples();
+    cluster.apply(mainstay.endpointSample());
+    cluster.apply(topology);
     mainstay.awaitSettled(3, 1, LONG);
     step("Giving a Service an address and turning backups on (docs/services.md, docs/backup.md)");
     LabNode holder = mainstay.holder();
@@ -181,6 +185,8 @@ public final class DemoMain {
           kubectl describe service web
           bash e2e/lab/lab.sh --name demo kill cp-2     # start cp-2 brings it back
           kubectl get cpep --watch                      # the status lags if the operator's leader died
+        Drain two nodes. The second drain waits until you uncordon cp-2 (docs/maintenance.md):
+          kubectl drain cp-2 cp-3 --ignore-daemonsets --delete-emptydir-data --force
         Remove it:
           bash e2e/lab/lab.sh --name demo down
         """
