@@ -26,7 +26,7 @@ CONFIG
 # KIND KIND KIND: starts the servers. Each logs its name for a request with the header Authorization.
 servers() {
   {
-    printf '%s\n' defaults ' mode http' ' timeout client 5s' ' log stdout format raw local0' ' log-format "header %f"'
+    printf '%s\n' defaults ' mode http' ' timeout client 1h' ' log stdout format raw local0' ' log-format "header %f"'
     printf '%s\n' 'frontend unused' ' bind 127.0.0.1:1024'
     fake_server 1 "$1"
     fake_server 2 "$2"

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.HttpResponses;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,16 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs the real HAProxy in front of fake API servers, with and without anonymous access. {@code
  * servers.sh} has their kinds.
  */
-class HealthCheckTokenTest extends ImageTestBase {
-  /** Runs on the host, because the image has no openssl. */
-  private static final String CERTIFICATES =
-      """
-      for name in cluster other; do
-        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \
-          -subj /CN=kubernetes.default.svc -keyout $name.crt.key -out $name.crt
-      done
-      """;
-
+class HealthCheckTokenTest extends FakeServersTestBase {
   /** CHECKS are the answers to HAProxy's own checks, AGENT those on {@code /check/NAME}. */
   @ParameterizedTest(name = "{0}; token: {1}")
   @CsvSource(
@@ -106,23 +94,5 @@ class HealthCheckTokenTest extends ImageTestBase {
   private static String state(String up, String checks, String agent, String to, int route) {
     return "up: %s | checks: %s | agent: %s | header to: %s | route: %d | served: %s"
         .formatted(up, checks, agent, to, route, up.equals("-") ? "503 503" : "200 200 true");
-  }
-
-  private String run(String script) throws IOException {
-    for (String file :
-        List.of(
-            "src/test/resources/health-check/servers.sh",
-            "../images/dataplane/lb-entrypoint.sh",
-            "../images/dataplane/lb-token.lua")) {
-      Path source = Path.of(file);
-      Files.copy(
-          source, directory.resolve(source.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
-    }
-    DataPlaneImage.onHost(directory, "sh", "-ec", CERTIFICATES);
-    String golden = Files.readString(Path.of("../golden/haproxy/routed/haproxy.cfg"));
-    // Shorter pauses between the checks only save time.
-    Files.writeString(
-        directory.resolve("haproxy.cfg"), golden.replaceAll(" inter \\w+", " inter 500ms"));
-    return DataPlaneImage.check(directory, "source /check/servers.sh\n" + script).output();
   }
 }

@@ -71,6 +71,17 @@ class NodeReportTest {
   private final NodeReportReader reader = new NodeReportReader(json);
 
   @Test
+  void agentWithoutADrainDiffersFromOneThatKnowsNone() {
+    var old = new NodeReport("cp-1", List.of(), null, Map.of(), List.of(), List.of(), false, null);
+
+    for (NodeReport report :
+        List.of(old, old.withDrained(List.of(), false), old.withDrained(List.of("cp-2"), false))) {
+      var answer = new NodeReport.Answer(0, null, report);
+      assertThat(reader.read(NodeReportWriter.of(answer))).contains(answer);
+    }
+  }
+
+  @Test
   void operatorUnderstandsFormerReport() {
     assertThat(reader.read(FORMER)).contains(ANSWER);
   }
