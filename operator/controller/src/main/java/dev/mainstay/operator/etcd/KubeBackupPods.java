@@ -1,11 +1,10 @@
 package dev.mainstay.operator.etcd;
 
+import dev.mainstay.operator.kube.Creation;
 import dev.mainstay.operator.kube.Labels;
-import dev.mainstay.operator.kube.ServerSideApply;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 
 /** {@link BackupPods} in the operator's namespace. */
@@ -19,18 +18,7 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
 
   @Override
   public Optional<String> create(Pod pod) {
-    try {
-      client.pods().inNamespace(namespace).resource(pod).create();
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      if (ServerSideApply.isConflict(e)) {
-        return Optional.empty();
-      }
-      if (e.getCode() / 100 != 4 || e.getCode() == 429 || e.getStatus() == null) {
-        throw e; // the reconcile is repeated
-      }
-      return Optional.of(String.valueOf(e.getStatus().getMessage()));
-    }
+    return Creation.attempt(client.pods().inNamespace(namespace).resource(pod));
   }
 
   @Override
