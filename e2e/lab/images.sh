@@ -5,6 +5,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 KUBERNETES_VERSION=1.34.3
+KUBERNETES_PREVIOUS=1.33.4
 GO_IMAGE="mainstay/lab-go:dev"
 BIN="$ROOT/e2e/target/bin"
 mkdir -p "$ROOT/e2e/target/lab"
@@ -161,6 +162,13 @@ case $1 in
     KUBERNETES_VERSION=${2:-}
     [[ ${2:-} =~ ^1\.[0-9]+\.[0-9]+$ ]] || die 2 "\"${2:-}\" is no version of Kubernetes. Name one like 1.31.14."
     nodes "$2"
+    ;;
+  kubernetes-previous)
+    nodes dev
+    KUBERNETES_VERSION=$KUBERNETES_PREVIOUS
+    nodes "$KUBERNETES_PREVIOUS"
+    build mainstay/lab-kubernetes-previous:dev kubernetes-previous --build-arg "TAG=$KUBERNETES_PREVIOUS" \
+      "mainstay/lab-node:$KUBERNETES_PREVIOUS" mainstay/lab-kubernetes:dev
     ;;
   test-tools) side_by_side store_and_checks prometheus old_nft ;;
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;

@@ -17,6 +17,7 @@
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
 #   kubernetes VERSION  nodes with another version; tests use them with MAINSTAY_KUBERNETES=VERSION
+#   kubernetes-previous  nodes with the previous minor version, which kubeadm can upgrade (for make e2e-all)
 #   vm      qemu with a Debian 13 (for make test-vm)
 #   all     engine, base, images
 set -euo pipefail
@@ -25,7 +26,7 @@ set -euo pipefail
 case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
   images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
-  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | browser | helm4 | kubernetes | vm)
+  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | browser | helm4 | kubernetes | kubernetes-previous | vm)
     bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@"
     ;;
   all)
