@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.report.Conditions;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the prober's latest observation to the resource: at once if the status changed, and
- * otherwise once a minute, to show that the observation goes on. It sends no requests to etcd.
- * Failed writes are retried without end, at most 10 s apart.
+ * otherwise once a minute, to show that the observation goes on. Only the drain guard sends
+ * requests to etcd. Failed writes are retried without end, at most 10 s apart.
  */
 @ControllerConfiguration(name = "etcdtopology", fieldManager = ServerSideApply.FIELD_MANAGER)
 @GradualRetry(maxAttempts = -1, maxInterval = 10_000)
@@ -59,6 +60,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private final EtcdSource source;
   private final Backups backups;
+  private final DrainGuard drains;
   private final Function<List<NodeFact>, Optional<String>> recoveryFileProblem;
   private final EventRecorder events;
   private final Clock clock;
@@ -66,11 +68,13 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   public EtcdTopologyReconciler(
       EtcdSource source,
       Backups backups,
+      DrainGuard drains,
       Function<List<NodeFact>, Optional<String>> recoveryFileProblem,
       EventRecorder events,
       Clock clock) {
     this.source = source;
     this.backups = backups;
+    this.drains = drains;
     this.recoveryFileProblem = recoveryFileProblem;
     this.events = events;
     this.clock = clock;
@@ -79,7 +83,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public List<EventSource<?, EtcdTopology>> prepareEventSources(
       EventSourceContext<EtcdTopology> context) {
-    return List.of(new Observations(source), new Resync<>(context, RESYNC));
+    return List.of(new Observations(source, drains), new Resync<>(context, RESYNC));
   }
 
   @Override
@@ -105,10 +109,11 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
         && sinceProbe(before).compareTo(KEEP_UNSEEN) < 0) {
       return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(FIRST_ROUNDS);
     }
+    DrainGuard.Step guard = drains.step(topology, seen, source);
     Backups.Step step =
         backups.step(
             topology,
-            status(topology, seen, before),
+            StatusFactory.withGuard(status(topology, seen, before, guard.status()), guard.status()),
             seen.filter(s -> watched && !source.factory(name).isStale(s)));
     Optional<String> unwritten =
         seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()));
@@ -116,10 +121,12 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
         unwritten.map(note -> ReadyNote.add(step.status(), note)).orElse(step.status());
     boolean news = !sameMeaning(now, before);
     boolean alive = !Objects.equals(probe(now), probe(before));
-    boolean write = news || (alive && sinceProbe(before).compareTo(HEARTBEAT) >= 0);
+    boolean write =
+        news || guard.mustWrite() || (alive && sinceProbe(before).compareTo(HEARTBEAT) >= 0);
     if (write && !writer.test(carrier(topology, now))) {
       return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(StatusWriter.AFTER_CONFLICT);
     }
+    guard.afterWrite().run();
     // Events come after the write. If the write fails, it is repeated, and the Events would be too.
     if (news && !topology.getSpec().paused()) {
       record(topology, before, now);
@@ -129,11 +136,15 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     }
     step.afterWrite().run();
     Duration next = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? now : before);
-    return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(step.busy() ? BACKUP_RUNS : next);
+    return UpdateControl.<EtcdTopology>noUpdate()
+        .rescheduleAfter(guard.again().orElse(step.busy() ? BACKUP_RUNS : next));
   }
 
   private EtcdTopologyStatus status(
-      EtcdTopology topology, Optional<EtcdObservation> seen, @Nullable EtcdTopologyStatus before) {
+      EtcdTopology topology,
+      Optional<EtcdObservation> seen,
+      @Nullable EtcdTopologyStatus before,
+      @Nullable GuardStatus guard) {
     long generation = topology.getMetadata().getGeneration();
     boolean paused = topology.getSpec().paused();
     String name = topology.getMetadata().getName();
@@ -156,7 +167,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       String summary = "no two rounds of probes have ended yet.";
       return factory.nothing(EtcdReason.FIRST_PROBES, false, summary, before, generation, paused);
     }
-    EtcdTopologyStatus status = factory.of(seen.get(), before, generation, paused);
+    EtcdTopologyStatus status = factory.of(seen.get(), before, generation, paused, guard);
     return malformed
         .map(
             m ->

@@ -6,7 +6,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.client.Urls;
+import dev.mainstay.operator.etcd.drain.DrainReport;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.observe.ProbeTimes;
 import dev.mainstay.operator.etcd.quorum.Hosts;
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param recommend whether planned actions are published
  * @param cordoned names of the selected nodes that take no new pods, ascending
  * @param backup as the leader has last written it; null without backups
+ * @param guard as the leader has last written it; null without the drain guard
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdWatch(
@@ -47,7 +51,8 @@ public record EtcdWatch(
     boolean recommend,
     boolean paused,
     List<String> cordoned,
-    @Nullable BackupStatus backup) {
+    @Nullable BackupStatus backup,
+    @Nullable GuardStatus guard) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -85,14 +90,22 @@ public record EtcdWatch(
             facts(sorted.stream().filter(selector.negate())),
             Layout.OTHER,
             Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0));
+    GuardStatus guard = spec.guardsDrains() ? guardStatus(topology) : null;
     return new EtcdWatch(
-        targets,
+        guard == null ? targets : targets.withLeaderMoves(guard.leaderMoves()),
         external == null ? "" : external.secretRef().name(),
         spec.probe().intervalSeconds(),
         spec.actions().mode() == ActionMode.Recommend,
         spec.paused(),
         selected.stream().filter(Node::cordoned).map(Node::name).toList(),
-        topology.getStatus() == null ? null : topology.getStatus().backup());
+        topology.getStatus() == null ? null : topology.getStatus().backup(),
+        guard);
+  }
+
+  static GuardStatus guardStatus(EtcdTopology topology) {
+    return Optional.ofNullable(topology.getStatus())
+        .map(EtcdTopologyStatus::drainGuard)
+        .orElse(DrainReport.INITIAL);
   }
 
   /**

@@ -1,11 +1,15 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.operator.etcd.actions.ActionMemory;
 import dev.mainstay.operator.etcd.actions.ActionPlanner;
 import dev.mainstay.operator.etcd.actions.Situation;
 import dev.mainstay.operator.etcd.actions.SpacePlanner;
+import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
@@ -16,11 +20,13 @@ import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
 import dev.mainstay.operator.etcd.report.EtcdMetrics;
 import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.etcd.report.GuardMetrics;
 import dev.mainstay.operator.etcd.report.PageReporter;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.status.AddressSurvival;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +47,9 @@ import java.util.stream.Collectors;
  * Runs a prober for each EtcdTopology, with a report and metrics. None of them needs the Kubernetes
  * API. Thread-safe.
  */
-public final class EtcdWatches implements EtcdSource, AutoCloseable {
+public final class EtcdWatches implements EtcdSource, GuardedEtcd, AutoCloseable {
+  private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(3);
+
   private final Function<EtcdWatch, EtcdClient> clients;
   private final MetricsDetour detour;
   private final BooleanSupplier apiReachable;
@@ -157,6 +165,30 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
         .collect(Collectors.toSet());
   }
 
+  @Override
+  public Optional<String> guarded() {
+    return guardedWatch().map(EtcdWatch::topology);
+  }
+
+  /** The node that has the drain guard's permit. */
+  public Optional<String> permit() {
+    return guardedWatch().map(EtcdWatch::guard).map(GuardStatus::permit).map(Permit::node);
+  }
+
+  private Optional<EtcdWatch> guardedWatch() {
+    return running.values().stream().map(r -> r.watch).filter(w -> w.guard() != null).findFirst();
+  }
+
+  @Override
+  public void moveLeader(String topology, long from, long to) throws EtcdCallException {
+    Running watch = running.get(topology);
+    Optional<URI> leader = watch == null ? Optional.empty() : watch.prober.url(from);
+    if (watch == null || leader.isEmpty()) {
+      throw new EtcdCallException(Failure.UNREACHABLE, "the leader does not answer", null);
+    }
+    watch.client.moveLeader(leader.get(), to, MOVE_TIMEOUT);
+  }
+
   public Exclusions exclusions() {
     return exclusions;
   }
@@ -190,6 +222,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       factory = new StatusFactory(clock, nanos, staleAfter, addresses, observer, this::advise);
       reporter =
           new PageReporter(prober::latest, factory, view -> SpacePlanner.plan(targets(), view));
+      factory.disruptions().recorded(first.guard());
       prober.listen(factory::observed);
       prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
       prober.listen(this::remember);
@@ -200,6 +233,8 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
       prober.listen(EtcdMetrics.register(metrics, reporter));
       BackupMetrics backups = new BackupMetrics(metrics);
       prober.listen(_ -> backups.show(watch.backup()));
+      var drains = new GuardMetrics(metrics);
+      prober.listen(_ -> drains.show(watch.guard()));
       prober.listen(seen -> listeners.forEach(l -> l.accept(seen)));
       prober.listen(
           seen ->
@@ -269,6 +304,7 @@ public final class EtcdWatches implements EtcdSource, AutoCloseable {
         return false;
       }
       watch = now;
+      factory.disruptions().recorded(now.guard());
       return true;
     }
 

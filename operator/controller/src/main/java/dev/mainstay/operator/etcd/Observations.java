@@ -8,26 +8,37 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Starts a reconcile when an observation changes the status. */
+/** Starts a reconcile when an observation changes the status, or the drain guard asks for one. */
 final class Observations extends SimpleInboundEventSource<EtcdTopology> {
   private final EtcdSource source;
+  private final DrainGuard drains;
+  private Runnable stopDrains = () -> {};
   private Runnable stopListening = () -> {};
   private final Map<String, Disruption> answers = new ConcurrentHashMap<>();
 
-  Observations(EtcdSource source) {
+  Observations(EtcdSource source, DrainGuard drains) {
     super("etcd-prober");
     this.source = source;
+    this.drains = drains;
   }
 
   @Override
   public synchronized void start() {
     super.start();
     stopListening = source.listen(this::observed);
+    stopDrains =
+        drains.listen(
+            name -> {
+              if (isRunning()) {
+                propagateEvent(new ResourceID(name));
+              }
+            });
   }
 
   @Override
   public synchronized void stop() {
     stopListening.run();
+    stopDrains.run();
     super.stop();
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.kube;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -45,6 +46,22 @@ public final class Nodes implements AutoCloseable {
   public Optional<Node> ask(String name) {
     return Optional.ofNullable(client.resources(NodeResource.class).withName(name).get())
         .map(NodeResource::node);
+  }
+
+  /** Like {@link #ask}, with the ids of the object and of the boot. */
+  public Optional<NodeState> state(String name) {
+    String text = client.raw("/api/v1/nodes/" + name);
+    if (text == null) {
+      return Optional.empty();
+    }
+    JsonNode json = client.getKubernetesSerialization().unmarshal(text, JsonNode.class);
+    Node node = client.getKubernetesSerialization().convertValue(json, NodeResource.class).node();
+    return Optional.of(
+        new NodeState(
+            json.at("/metadata/uid").asText(),
+            json.at("/status/nodeInfo/bootID").asText(),
+            node.cordoned(),
+            node.ready()));
   }
 
   /**

@@ -2,8 +2,11 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.etcd.Backups;
+import dev.mainstay.operator.etcd.DrainGuard;
+import dev.mainstay.operator.etcd.Drains;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.KubeBackupPods;
+import dev.mainstay.operator.etcd.guard.KubeGuardObjects;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.pool.PoolLoop;
@@ -25,6 +28,20 @@ final class LeaderParts {
 
   Reconcilers start(KubernetesClient client, Nodes nodes) {
     var events = new KubeEventRecorder(client, settings.pod(), probes.clock);
+    DrainGuard drains =
+        settings
+            .guard()
+            .<DrainGuard>map(
+                on ->
+                    new Drains(
+                        new KubeGuardObjects(client, on),
+                        new Drains.NodeSource(nodes::state, nodes::onChange),
+                        probes.etcd,
+                        probes.traffic,
+                        events,
+                        probes.clock,
+                        probes.nanos))
+            .orElse(DrainGuard.DISABLED);
     return new Reconcilers(
         client,
         new EndpointDependencies(
@@ -56,9 +73,11 @@ final class LeaderParts {
                 events,
                 probes.json,
                 probes.clock),
+            drains,
             probes.recoveryFiles::message,
             events,
             probes.clock),
+        drains,
         new TokenSecret(client, settings.namespace(), probes.clock),
         new Definitions(client, events, probes.json, probes.pools.isPresent()),
         () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events)),

@@ -78,7 +78,9 @@ public final class Main {
   /** Returns after {@link #shutdown} was called. */
   void run() throws IOException, InterruptedException {
     boolean known = probes.targets.load();
-    probes.watchTargets();
+    if (known) {
+      probes.watchTargets();
+    }
     try (HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
       if (known) {
         readiness.reached();

@@ -108,9 +108,11 @@ final class Probes implements AutoCloseable {
                         on, agents, new PoolMetrics(registry), json, clock, nanos));
   }
 
-  void watchTargets() {
+  /** Several informers call this, and an older permit must not overwrite a newer one. */
+  synchronized void watchTargets() {
     observer.watch(targets.endpoints());
     etcd.update(targets.etcd());
+    traffic.permit(etcd.permit());
   }
 
   @Override

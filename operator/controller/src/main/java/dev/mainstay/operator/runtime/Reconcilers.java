@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
+import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.pool.PoolLoop;
@@ -48,6 +49,7 @@ final class Reconcilers implements AutoCloseable {
       KubernetesClient client,
       EndpointDependencies endpoint,
       EtcdTopologyReconciler etcd,
+      DrainGuard drains,
       TokenSecret token,
       Definitions definitions,
       Supplier<Optional<PoolLoop>> startPools,
@@ -77,13 +79,17 @@ final class Reconcilers implements AutoCloseable {
     start();
     pools = startPools.get();
     upkeep =
-        Thread.ofVirtual().name("upkeep").start(() -> keepUp(token, definitions, endpoint.peers()));
+        Thread.ofVirtual()
+            .name("upkeep")
+            .start(() -> keepUp(token, definitions, endpoint.peers(), drains));
   }
 
-  private static void keepUp(TokenSecret token, Definitions definitions, PeerTransitions peers) {
+  private static void keepUp(
+      TokenSecret token, Definitions definitions, PeerTransitions peers, DrainGuard drains) {
     var peerGuard = new LoopGuard("other replicas");
     var tokenGuard = new LoopGuard("status token");
     var definitionGuard = new LoopGuard("definitions");
+    var drainGuard = new LoopGuard("drain guard");
     try {
       for (int round = 1; true; round++) {
         if (round % ROUNDS_PER_DEFINITION_LOOK == 1) {
@@ -91,6 +97,7 @@ final class Reconcilers implements AutoCloseable {
         }
         Thread.sleep(ROUND);
         peerGuard.run(peers::refresh);
+        drainGuard.run(drains::cleanUp);
         if (round % ROUNDS_PER_TOKEN_LOOK == 0) {
           tokenGuard.run(token::keep);
         }

@@ -77,7 +77,8 @@ final class BackedUpCluster implements EventRecorder {
               prober.time);
     }
     var _ =
-        new EtcdTopologyReconciler(prober, backups, _ -> Optional.empty(), this, prober.time)
+        new EtcdTopologyReconciler(
+                prober, backups, DrainGuard.DISABLED, _ -> Optional.empty(), this, prober.time)
             .reconcile(topology, this::write);
   }
 

@@ -6,8 +6,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
+import dev.mainstay.operator.etcd.drain.DrainReason;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,10 @@ class EtcdDocsTest {
     // When
     List<String> missing =
         Stream.concat(
-                words.map(Enum::name), Arrays.stream(EtcdReason.values()).map(EtcdReason::text))
+                words.map(Enum::name),
+                Stream.<Reason[]>of(EtcdReason.values(), DrainReason.values())
+                    .flatMap(Arrays::stream)
+                    .map(Reason::text))
             .filter(word -> !pages.contains("| `" + word + "`"))
             .toList();
 

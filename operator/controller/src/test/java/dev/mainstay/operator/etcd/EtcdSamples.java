@@ -87,7 +87,14 @@ public final class EtcdSamples {
   /** Probes an external etcd each second, and expects no fault tolerance of it. */
   public static EtcdWatch watch(String name, List<URI> endpoints, String secret) {
     return new EtcdWatch(
-        targets(name, 2379, List.of(), 0, endpoints, 0), secret, 1, false, false, List.of(), null);
+        targets(name, 2379, List.of(), 0, endpoints, 0),
+        secret,
+        1,
+        false,
+        false,
+        List.of(),
+        null,
+        null);
   }
 
   /** Those of a replica on cp-1, which reaches an API server and writes no files. */

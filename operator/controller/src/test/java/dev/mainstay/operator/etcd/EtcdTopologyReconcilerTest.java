@@ -380,6 +380,7 @@ class EtcdTopologyReconcilerTest {
                   this,
                   new ObjectMapper(),
                   prober.time),
+              DrainGuard.DISABLED,
               new RecoveryFileProblems(
                       node -> Optional.ofNullable(recoveryPages.get(node.name())),
                       Runnable::run,

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;
@@ -119,6 +120,10 @@ final class OperatorLoop implements AutoCloseable {
   /** What the API server has; a test writes there as a user would. */
   ObjectStore objects() {
     return cluster.objects();
+  }
+
+  FakeEtcd etcd() {
+    return cluster.etcd();
   }
 
   /** What a replica would know if it started now, without an API server. */

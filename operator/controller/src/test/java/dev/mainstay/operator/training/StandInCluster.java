@@ -71,6 +71,10 @@ public final class StandInCluster implements AutoCloseable {
     nodes.editReports(change);
   }
 
+  public FakeEtcd etcd() {
+    return etcd;
+  }
+
   int httpPort() {
     return httpPort;
   }

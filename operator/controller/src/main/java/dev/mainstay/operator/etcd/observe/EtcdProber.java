@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +97,20 @@ public final class EtcdProber implements AutoCloseable {
   /** The latest round; empty before the first, and while there is no resource. */
   public Optional<EtcdObservation> latest() {
     return Optional.ofNullable(latest);
+  }
+
+  /** Where this member has answered in the latest round. */
+  public Optional<URI> url(long member) {
+    return latest()
+        .flatMap(
+            seen -> {
+              Map<String, URI> asked =
+                  Addresses.of(targets.get(), seen.view().latest().membership(), seen.answers());
+              return seen.answers().stream()
+                  .filter(answer -> answer.memberId() == member)
+                  .flatMap(answer -> Stream.ofNullable(asked.get(answer.host())))
+                  .findFirst();
+            });
   }
 
   /** Calls {@code listener} after every round on the prober's thread, so it must be quick. */

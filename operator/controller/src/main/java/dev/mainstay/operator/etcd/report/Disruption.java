@@ -7,7 +7,6 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.report.DisruptionRule.Objection;
 import dev.mainstay.operator.etcd.report.DisruptionRule.Ruling;
-import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
@@ -54,11 +53,6 @@ record Disruption(
         "the next round of probes is overdue. Check the operator's pods.");
   }
 
-  /** {@code steady}: what all recent rounds have proven. */
-  static Disruption of(TopologyView view, AddressSurvival addresses, Evidence steady) {
-    return forbidden(view).orElseGet(() -> of(view, new DisruptionRule(view, addresses, steady)));
-  }
-
   /** The answer if it is the same for every node, whatever the numbers say. */
   static Optional<Disruption> forbidden(TopologyView view) {
     if (view.state() == State.SplitBrain) {
@@ -88,6 +82,25 @@ record Disruption(
         allowed, reason, "No node may be taken down: " + why, List.of(), Set.of());
   }
 
+  /** The answer while a node, which runs these members, has the drain guard's permit. */
+  Disruption reservedFor(String node, Set<Long> members) {
+    List<String> own = nodes.stream().filter(node::equals).toList();
+    // The members of an external etcd do not go down with the node.
+    Set<Long> left =
+        members.isEmpty()
+            ? safeMembers
+            : safeMembers.stream().filter(members::contains).collect(Collectors.toSet());
+    return own.equals(nodes) && left.equals(safeMembers)
+        ? this
+        : new Disruption(
+            Truth.FALSE,
+            EtcdReason.NODE_CORDONED,
+            "No other node may be taken down while %s has the permit of the drain guard."
+                .formatted(node),
+            own,
+            left);
+  }
+
   EtcdTopologyStatus.Disruption toStatus(@Nullable Instant validUntil) {
     return new EtcdTopologyStatus.Disruption(
         allowed == Truth.TRUE,
@@ -97,7 +110,7 @@ record Disruption(
         validUntil == null ? null : MemberStatuses.text(validUntil));
   }
 
-  private static Disruption of(TopologyView view, DisruptionRule rule) {
+  static Disruption of(TopologyView view, DisruptionRule rule) {
     TreeMap<Objection, List<Ruling>> rulings =
         rule.rulings().stream()
             .collect(Collectors.groupingBy(Ruling::objection, TreeMap::new, Collectors.toList()));
@@ -123,7 +136,7 @@ record Disruption(
         safe.stream().flatMap(ruling -> ruling.members().stream()).collect(Collectors.toSet()));
   }
 
-  private static String sentence(
+  static String sentence(
       Objection objection, List<Ruling> rulings, TopologyView view, DisruptionRule rule) {
     String titles = titles(rulings, ", ");
     return switch (objection) {

@@ -60,13 +60,14 @@ final class DisruptionRule {
   private final Placement placement;
   private final Set<String> leaving;
 
-  /** {@code steady}: what all recent rounds have proven. */
-  DisruptionRule(TopologyView view, AddressSurvival addresses, Evidence steady) {
+  /** {@code steady}: what all recent rounds have proven. {@code leaving} count as gone. */
+  DisruptionRule(
+      TopologyView view, AddressSurvival addresses, Evidence steady, Set<String> leaving) {
     this.view = view;
     this.addresses = addresses;
     this.steady = steady;
     this.placement = Placement.of(view.latest(), addresses.nodes());
-    this.leaving = placement.leaving(view.cordons());
+    this.leaving = leaving;
   }
 
   /** The cordoned nodes that count as gone. */

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -19,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
@@ -40,10 +42,9 @@ public final class StatusFactory {
   private final Clock clock;
   private final LongSupplier nanos;
   private final Duration staleAfter;
-  private final AddressSurvival addresses;
+  private final Disruptions disruptions;
   private final String observer;
   private final BiFunction<EtcdObservation, EtcdTopologyStatus, EtcdTopologyStatus> advice;
-  private volatile RecentRounds recent = RecentRounds.NONE;
 
   /** A factory whose statuses contain no recommended actions and no recovery plan. */
   public StatusFactory(
@@ -74,7 +75,8 @@ public final class StatusFactory {
     this.clock = clock;
     this.nanos = nanos;
     this.staleAfter = staleAfter;
-    this.addresses = addresses;
+    this.disruptions =
+        new Disruptions(addresses, seen -> age(seen).compareTo(seen.view().hold()) > 0);
     this.observer = observer;
     this.advice = advice;
   }
@@ -85,9 +87,27 @@ public final class StatusFactory {
    */
   public EtcdTopologyStatus of(
       EtcdObservation seen, @Nullable EtcdTopologyStatus before, long generation, boolean paused) {
-    return isStale(seen)
-        ? stale(seen, before, generation, paused)
-        : advice.apply(seen, fresh(seen, before, generation, paused));
+    return of(seen, before, generation, paused, disruptions.guard());
+  }
+
+  /** The same with a state of the drain guard that is not recorded yet. */
+  public EtcdTopologyStatus of(
+      EtcdObservation seen,
+      @Nullable EtcdTopologyStatus before,
+      long generation,
+      boolean paused,
+      @Nullable GuardStatus guard) {
+    return withGuard(
+        isStale(seen)
+            ? stale(seen, before, generation, paused)
+            : advice.apply(
+                seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused)),
+        guard);
+  }
+
+  public static EtcdTopologyStatus withGuard(
+      EtcdTopologyStatus status, @Nullable GuardStatus guard) {
+    return status.withDisruption(Objects.requireNonNull(status.disruption()).withGuard(guard));
   }
 
   /** The status for a resource of which there is no observation. */
@@ -147,26 +167,24 @@ public final class StatusFactory {
    * rounds of 30 seconds were noted.
    */
   public void observed(EtcdObservation seen) {
-    recent = recentWith(seen);
+    disruptions.observed(seen);
   }
 
-  private RecentRounds recentWith(EtcdObservation seen) {
-    return recent.with(seen.nanos(), () -> Evidence.of(seen.view(), addresses), seen.view().hold());
+  public Disruptions disruptions() {
+    return disruptions;
   }
 
   /** Which nodes may be taken down. This may change while the observations stay the same. */
   public EtcdTopologyStatus.Disruption answer(EtcdObservation seen) {
-    return disruption(seen).toStatus(null);
-  }
-
-  private Disruption disruption(EtcdObservation seen) {
-    return age(seen).compareTo(seen.view().hold()) > 0
-        ? Disruption.overdue()
-        : Disruption.of(seen.view(), addresses, recentWith(seen).steady());
+    return disruptions.of(seen, disruptions.guard()).toStatus(null);
   }
 
   private EtcdTopologyStatus fresh(
-      EtcdObservation seen, @Nullable EtcdTopologyStatus before, long generation, boolean paused) {
+      EtcdObservation seen,
+      Disruption disruption,
+      @Nullable EtcdTopologyStatus before,
+      long generation,
+      boolean paused) {
     TopologyView view = seen.view();
     String summary = Summary.of(view);
     var history =
@@ -175,7 +193,6 @@ public final class StatusFactory {
             before == null || before.state() == null ? State.Unknown : before.state(),
             view.history(),
             observer);
-    Disruption disruption = disruption(seen);
     var members = new MemberStatuses(view, disruption, before);
     List<Condition> conditions =
         Conditions.of(set(before, generation), view, disruption, paused, summary);

@@ -94,6 +94,9 @@ public final class SimulatedEtcd {
   /** The measurements at the time of the next round. */
   public Performance performance = Performance.NONE;
 
+  /** Index of the member that leads while it takes part. */
+  public int preferredLeader;
+
   public long term = 7;
   private Instant now = START;
   private TopologyView view = TopologyView.INITIAL;
@@ -131,11 +134,11 @@ public final class SimulatedEtcd {
     return part - (voters() / 2 + 1);
   }
 
-  static boolean takesPart(Fate fate) {
+  public static boolean takesPart(Fate fate) {
     return fate == Fate.UP || fate == Fate.HIDDEN || fate == Fate.REJECTING;
   }
 
-  Fate fate(int index) {
+  public Fate fate(int index) {
     return fates.get(index);
   }
 
@@ -260,12 +263,13 @@ public final class SimulatedEtcd {
         spaces.getOrDefault(i, Space.UNKNOWN));
   }
 
-  private long leader() {
+  /** The id, which is the index plus one; 0 without a quorum. */
+  public long leader() {
     return truth() < 0
         ? 0
         : IntStream.range(0, fates.size())
                 .filter(i -> takesPart(fates.get(i)))
-                .findFirst()
+                .reduce((first, other) -> other == preferredLeader ? other : first)
                 .orElseThrow()
             + 1L;
   }

@@ -1,0 +1,13 @@
+package dev.mainstay.operator.etcd;
+
+import dev.mainstay.operator.etcd.client.EtcdCallException;
+import java.util.Optional;
+
+/** What the drain guard needs of the watched clusters, besides their observations. */
+public interface GuardedEtcd {
+  /** The oldest watched resource with {@code spec.disruption.guard}. It does not block. */
+  Optional<String> guarded();
+
+  /** Asks the member {@code from} to hand its leadership over, and waits a few seconds for that. */
+  void moveLeader(String topology, long from, long to) throws EtcdCallException;
+}

@@ -1,0 +1,252 @@
+package dev.mainstay.operator.etcd.drain;
+
+import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus.Gone;
+import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
+import dev.mainstay.api.v1alpha1.GuardStatus.Waiting;
+import dev.mainstay.operator.etcd.drain.DrainFacts.MoveError;
+import dev.mainstay.operator.etcd.drain.DrainPlan.Notice;
+import dev.mainstay.operator.etcd.guard.Role;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.report.DrainSafety;
+import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the results of one decision, and puts them into words for the status and for Events. */
+public final class DrainReport {
+  private static final int MAX_MESSAGE = 1024;
+
+  /** The state before the first decision. */
+  public static final GuardStatus INITIAL =
+      inactive(
+          DrainReason.SAFETY_UNKNOWN,
+          "No node has a guard yet, because it is not known which may be taken down. See the condition DisruptionAllowed.");
+
+  private final DrainFacts facts;
+  private final List<GuardedNode> nodes;
+  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<Notice> events = new ArrayList<>();
+
+  DrainReport(DrainFacts facts, List<GuardedNode> nodes) {
+    this.facts = facts;
+    this.nodes = nodes;
+  }
+
+  /** The state of a guard that has no nodes. */
+  public static GuardStatus inactive(DrainReason reason, String message) {
+    return new GuardStatus(
+        reason.text(), message, List.of(), List.of(), null, List.of(), List.of(), List.of());
+  }
+
+  /** The same state, with the reason why it cannot go on. */
+  public static GuardStatus failed(GuardStatus state, String error, String namespace) {
+    return new GuardStatus(
+        DrainReason.GUARD_FAILED.text(),
+        withEscape(error, namespace, Role.GUARD.podName("NODE")),
+        state.guarded(),
+        state.unguarded(),
+        state.permit(),
+        state.waiting(),
+        state.gone(),
+        state.leaderMoves());
+  }
+
+  void checking(String node) {
+    waits(node, DrainReason.CHECKING, "The next round of probes has to confirm that it is safe.");
+  }
+
+  void paused(String node) {
+    waits(
+        node,
+        EtcdReason.PAUSED_BY_USER,
+        "spec.paused of this EtcdTopology is true: set it to false.");
+  }
+
+  void unsafe(String node) {
+    DrainSafety.OfNode judged = facts.safety().of(node);
+    waits(node, judged.reason(), judged.message());
+  }
+
+  void permitTaken(String node, String holder) {
+    waits(
+        node,
+        DrainReason.PERMIT_TAKEN,
+        "%s has the permit until it is back and uncordoned.".formatted(holder));
+  }
+
+  void movingLeader(String node, Optional<Finding> next) {
+    MoveError error = facts.moveError();
+    waits(
+        node,
+        DrainReason.MOVING_LEADER,
+        next.map(f -> "etcd's leadership is moving to %s.".formatted(f.title()))
+                .orElse(
+                    "It leads etcd, and no other voter keeps up: check their disks and network.")
+            + (error == null ? "" : " The last attempt failed: %s.".formatted(error.message())));
+  }
+
+  void movingTraffic(String node, List<String> causes) {
+    waits(
+        node,
+        DrainReason.MOVING_TRAFFIC,
+        causes.isEmpty()
+            ? "Connections and virtual IPs are leaving it."
+            : String.join(" ", causes));
+  }
+
+  private void waits(String node, Reason reason, String cause) {
+    String message =
+        withEscape(
+            "The drain of %s waits. %s".formatted(node, cause),
+            facts.namespace(),
+            Role.GUARD.podName(node));
+    waiting.add(new Waiting(node, facts.drainingSince(node), reason.text(), message));
+    boolean known = facts.waited(node).filter(old -> old.message().equals(message)).isPresent();
+    if (!known && reason != DrainReason.CHECKING) {
+      boolean unsafe = reason instanceof EtcdReason && reason != EtcdReason.SETTLING;
+      events.add(new Notice(unsafe, DrainReason.DRAIN_WAITING, message));
+    }
+  }
+
+  private static String withEscape(String text, String namespace, String pod) {
+    String escape =
+        " To let the drain through unchecked: kubectl -n %s delete pod %s"
+            .formatted(namespace, pod);
+    return Excerpt.cut(text, MAX_MESSAGE - escape.length()) + escape;
+  }
+
+  void granted(String node) {
+    events.add(
+        new Notice(
+            false,
+            DrainReason.PERMIT_GRANTED,
+            node + " has the permit, because it is being drained and its loss is safe."));
+  }
+
+  void returned(String node, String cause) {
+    events.add(
+        new Notice(
+            false,
+            DrainReason.PERMIT_RETURNED,
+            "%s no longer has the permit, because %s.".formatted(node, cause)));
+  }
+
+  void guardLost(String node) {
+    events.add(
+        new Notice(
+            true,
+            DrainReason.GUARD_LOST,
+            node
+                + " is cordoned and has lost its guard pod. It counts as switched off until you uncordon it."));
+  }
+
+  /** The Events for a release after all steps. */
+  List<Notice> released(String node, boolean stillLeads) {
+    List<Notice> all = new ArrayList<>();
+    if (stillLeads) {
+      all.add(
+          new Notice(
+              true,
+              DrainReason.STEP_SKIPPED,
+              node
+                  + " still leads etcd, because etcd denies the move. Give the user of Mainstay's client certificate the role root."));
+    }
+    facts
+        .traffic()
+        .skipped()
+        .forEach(text -> all.add(new Notice(true, DrainReason.STEP_SKIPPED, text)));
+    all.add(new Notice(false, DrainReason.NODE_RELEASED, mayGo(node)));
+    return all;
+  }
+
+  static List<Notice> releasedBroken(String node) {
+    return List.of(
+        new Notice(
+            false,
+            DrainReason.NODE_RELEASED,
+            "The cluster already works without %s, so its drain can end. Uncordon it when it is repaired."
+                .formatted(node)));
+  }
+
+  private static String mayGo(String node) {
+    return "The drain of %s can end. Uncordon it when it is back; other drains wait until then."
+        .formatted(node);
+  }
+
+  List<Notice> events() {
+    return List.copyOf(events);
+  }
+
+  GuardStatus status(@Nullable Permit permit, List<Gone> gone, boolean tooFewNodes) {
+    if (nodes.isEmpty()) {
+      return tooFewNodes
+          ? inactive(
+              DrainReason.NOTHING_TO_GUARD,
+              "No node has a guard, because fewer than two run etcd or belong to a ControlPlaneEndpoint.")
+          : INITIAL;
+    }
+    List<String> unguarded = names(node -> !node.guarded());
+    DrainReason reason = DrainReason.GUARDED;
+    String message = "Every node has its guard.";
+    if (!waiting.isEmpty()) {
+      reason = DrainReason.DRAIN_WAITING;
+      message = waiting.getFirst().message();
+    } else if (permit != null) {
+      reason = DrainReason.NODE_RELEASED;
+      message = mayGo(permit.node());
+    } else if (!unguarded.isEmpty()) {
+      reason = DrainReason.NODES_UNGUARDED;
+      message = "Nothing holds back a drain of %s.".formatted(String.join(", ", unguarded));
+    }
+    // The message comes last, because it may end with a command.
+    String notes = notes(permit, gone);
+    var status =
+        new GuardStatus(
+            reason.text(),
+            notes.length() + message.length() > MAX_MESSAGE
+                ? Excerpt.cut(message, MAX_MESSAGE)
+                : notes + message,
+            names(GuardedNode::guarded),
+            unguarded,
+            permit,
+            waiting,
+            gone,
+            facts.before().leaderMoves());
+    return facts.apiError().isEmpty()
+        ? status
+        : failed(status, facts.apiError(), facts.namespace());
+  }
+
+  private String notes(@Nullable Permit permit, List<Gone> gone) {
+    return note(
+            "The guard pod does not run on ",
+            names(node -> !node.guarded() && !node.state().cordoned()),
+            "if that lasts, describe it in namespace " + facts.namespace())
+        + note(
+            "No new guard is created on ",
+            names(node -> node.gone() && (permit == null || !permit.node().equals(node.name()))),
+            "a cordoned node without one counts as switched off until you uncordon it")
+        + note(
+            "etcd still runs on the deleted Node ",
+            gone.stream().map(Gone::node).filter(name -> facts.node(name).isEmpty()).toList(),
+            "it counts as switched off, so remove its member")
+        + note(
+            "No drain was seen after the cordon of ",
+            names(node -> node.state().cordoned() && node.guarded() && !node.draining()),
+            "if one waits, run kubectl drain again");
+  }
+
+  private static String note(String fact, List<String> names, String remedy) {
+    return names.isEmpty() ? "" : "%s%s: %s. ".formatted(fact, String.join(", ", names), remedy);
+  }
+
+  private List<String> names(Predicate<GuardedNode> wanted) {
+    return nodes.stream().filter(wanted).map(GuardedNode::name).toList();
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mainstay.operator.etcd.report;
+
+import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus.Gone;
+import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
+import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.quorum.Placement;
+import dev.mainstay.operator.status.AddressSurvival;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the recent rounds of one etcd, and tells from them which nodes may be taken down. Every
+ * replica does this, so a new leader can answer at once.
+ */
+public final class Disruptions {
+  private final AddressSurvival addresses;
+  private final Predicate<EtcdObservation> overdue;
+  private volatile RecentRounds byCordons = RecentRounds.NONE;
+  private volatile RecentRounds byGuard = RecentRounds.NONE;
+  private volatile @Nullable GuardStatus guard;
+
+  Disruptions(AddressSurvival addresses, Predicate<EtcdObservation> overdue) {
+    this.addresses = addresses;
+    this.overdue = overdue;
+  }
+
+  /** Takes note of the drain guard's state in the resource; null without the guard. */
+  public void recorded(@Nullable GuardStatus state) {
+    guard = state;
+  }
+
+  @Nullable GuardStatus guard() {
+    return guard;
+  }
+
+  void observed(EtcdObservation seen) {
+    byCordons = with(byCordons, seen, cordoned(seen));
+    GuardStatus state = guard;
+    byGuard = state == null ? byCordons : with(byGuard, seen, gone(state));
+  }
+
+  /** The published answer. It is also for people who do not drain, so every cordon counts. */
+  Disruption of(EtcdObservation seen, @Nullable GuardStatus state) {
+    Set<String> cordoned = cordoned(seen);
+    Evidence steady = with(byCordons, seen, cordoned).steady();
+    Disruption answer =
+        forbidden(seen)
+            .orElseGet(
+                () ->
+                    Disruption.of(
+                        seen.view(), new DisruptionRule(seen.view(), addresses, steady, cordoned)));
+    Permit permit = state == null ? null : state.permit();
+    return permit == null
+        ? answer
+        : answer.reservedFor(permit.node(), placement(seen).membersOn(Set.of(permit.node())));
+  }
+
+  /** The answer for the drain guard, with these nodes counted as switched off. */
+  public DrainSafety forDrains(EtcdObservation seen, Set<String> gone) {
+    Evidence steady = with(byGuard, seen, gone).steady();
+    return forbidden(seen)
+        .map(why -> DrainSafety.refused(seen, nodes(seen), why))
+        .orElseGet(
+            () ->
+                DrainSafety.judged(
+                    seen, new DisruptionRule(seen.view(), addresses, steady, gone), steady));
+  }
+
+  /** The nodes that etcd or a virtual IP may need. */
+  public Set<String> nodes(EtcdObservation seen) {
+    return placement(seen).nodes();
+  }
+
+  /** The nodes that count as switched off in this state, ascending. */
+  public static Set<String> gone(GuardStatus state) {
+    return Stream.concat(
+            state.gone().stream().map(Gone::node),
+            Stream.ofNullable(state.permit()).map(Permit::node))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Optional<Disruption> forbidden(EtcdObservation seen) {
+    return overdue.test(seen)
+        ? Optional.of(Disruption.overdue())
+        : Disruption.forbidden(seen.view());
+  }
+
+  private RecentRounds with(RecentRounds rounds, EtcdObservation seen, Set<String> leaving) {
+    return rounds.with(
+        seen.nanos(), () -> Evidence.of(seen.view(), addresses, leaving), seen.view().hold());
+  }
+
+  private Set<String> cordoned(EtcdObservation seen) {
+    return placement(seen).leaving(seen.view().cordons());
+  }
+
+  private Placement placement(EtcdObservation seen) {
+    return Placement.of(seen.view().latest(), addresses.nodes());
+  }
+}
