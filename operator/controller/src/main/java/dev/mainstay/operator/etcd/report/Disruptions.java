@@ -45,20 +45,23 @@ public final class Disruptions {
     byGuard = state == null ? byCordons : with(byGuard, seen, gone(state));
   }
 
-  /** The published answer. It is also for people who do not drain, so every cordon counts. */
+  /**
+   * The published answer. It is also for people who do not drain, so every cordon counts. During a
+   * permit it names only the holder, and judges it as the guard does.
+   */
   Disruption of(EtcdObservation seen, @Nullable GuardStatus state) {
-    Set<String> cordoned = cordoned(seen);
-    Evidence steady = with(byCordons, seen, cordoned).steady();
-    Disruption answer =
-        forbidden(seen)
-            .orElseGet(
-                () ->
-                    Disruption.of(
-                        seen.view(), new DisruptionRule(seen.view(), addresses, steady, cordoned)));
-    Permit permit = state == null ? null : state.permit();
-    return permit == null
-        ? answer
-        : answer.reservedFor(permit.node(), placement(seen).membersOn(Set.of(permit.node())));
+    if (state == null || state.permit() == null) {
+      return judge(seen, byCordons, cordoned(seen));
+    }
+    String holder = state.permit().node();
+    return judge(seen, byGuard, gone(state))
+        .reservedFor(holder, placement(seen).membersOn(Set.of(holder)));
+  }
+
+  private Disruption judge(EtcdObservation seen, RecentRounds rounds, Set<String> leaving) {
+    var rule =
+        new DisruptionRule(seen.view(), addresses, with(rounds, seen, leaving).steady(), leaving);
+    return forbidden(seen).orElseGet(() -> Disruption.of(seen.view(), rule));
   }
 
   /** The answer for the drain guard, with these nodes counted as switched off. */

@@ -255,6 +255,14 @@ class DrainPlannerTest {
   }
 
   @Test
+  void statusListsTheHolderAlsoWhileAnotherDrainWaits() {
+    var cluster = DrainedCluster.of(3).drain("cp-2", "cp-3").pass(10);
+
+    assertThat(cluster.prober.status().disruption().nodes()).containsExactly("cp-2");
+    assertThat(cluster.switchOff("cp-1").pass(2).prober.status().disruption().nodes()).isEmpty();
+  }
+
+  @Test
   void nodeWhoseMemberWasRemovedNeedsNoPermit() {
     var cluster = new DrainedCluster(2);
     cluster.sim.otherNodes.add(new NodeFact("cp-3", "192.0.2.13", true));
