@@ -19,6 +19,11 @@ public interface AddressSurvival {
     return ifLost(node);
   }
 
+  /** Whether the virtual IPs survive, or already work without this node's API server. */
+  default boolean doesWithout(String node, Set<String> leaving) {
+    return ifLost(node, leaving).survives() == Truth.TRUE;
+  }
+
   /** Names of the nodes that may hold virtual IPs. They need not run a member of etcd. */
   default Set<String> nodes() {
     return Set.of();

@@ -7,6 +7,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -54,6 +55,25 @@ public final class FaultTolerance implements AddressSurvival {
       worst = outlook.survives() == Truth.UNKNOWN ? outlook : worst;
     }
     return worst;
+  }
+
+  @Override
+  public boolean doesWithout(String node, Set<String> leaving) {
+    return observer.endpoints().stream()
+        .allMatch(name -> doesWithout(name, observer.view(name), node, leaving, clock.instant()));
+  }
+
+  /** One API server is enough here, if it is known not to be that of the node. */
+  static boolean doesWithout(
+      String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
+    List<NodeReport> independent =
+        view.nodes().values().stream()
+            .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
+            .flatMap(sight -> sight.fresh(now).stream())
+            .filter(report -> report.backendsUp() > 0 && report.backendsDown().contains(node))
+            .toList();
+    return ifLost(endpoint, view, node, leaving, now).survives() == Truth.TRUE
+        || (!independent.isEmpty() && canBeHeld(view.addresses().keySet(), independent));
   }
 
   @Override

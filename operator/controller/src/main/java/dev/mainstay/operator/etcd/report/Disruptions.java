@@ -72,7 +72,10 @@ public final class Disruptions {
         .orElseGet(
             () ->
                 DrainSafety.judged(
-                    seen, new DisruptionRule(seen.view(), addresses, steady, gone), steady));
+                    seen,
+                    new DisruptionRule(seen.view(), addresses, steady, gone),
+                    addresses,
+                    steady));
   }
 
   /** The nodes that etcd or a virtual IP may need. */

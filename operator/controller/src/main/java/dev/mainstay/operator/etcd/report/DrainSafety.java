@@ -5,6 +5,7 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.report.DisruptionRule.Objection;
 import dev.mainstay.operator.etcd.report.DisruptionRule.Ruling;
+import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Truth;
 import java.util.HashMap;
@@ -73,7 +74,8 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
         nodes.stream().collect(Collectors.toMap(node -> node, _ -> answer)));
   }
 
-  static DrainSafety judged(EtcdObservation seen, DisruptionRule rule, Evidence steady) {
+  static DrainSafety judged(
+      EtcdObservation seen, DisruptionRule rule, AddressSurvival addresses, Evidence steady) {
     Map<String, OfNode> nodes = new HashMap<>();
     for (Ruling ruling : rule.rulings()) {
       String node = ruling.node();
@@ -82,7 +84,7 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
         boolean spare =
             objection != Objection.QUORUM
                 && objection != Objection.UNMATCHED
-                && ruling.outlooks().stream().allMatch(o -> o.survives() == Truth.TRUE);
+                && addresses.doesWithout(node, rule.leaving());
         String message =
             Disruption.sentence(objection, List.of(ruling), seen.view(), rule)
                 + (objection == Objection.QUORUM ? remedy(seen.view()) : "");

@@ -146,6 +146,29 @@ class FaultToleranceTest {
     return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"cp-2, MASTER, true", "cp-1, MASTER, false", "cp-2, FAULT, false"})
+  void oneOfTwoNodesIsSpareIfItsApiServerIsTheOneThatIsDown(
+      String down, String state, boolean spare) {
+    // Given
+    var report =
+        new NodeReport(
+            "cp-1",
+            List.of(new Vrrp(ADDRESS, "eth0", state, null, false)),
+            null,
+            Map.of("a", new LoadBalancer(true, 1, "h", true, Map.of(), List.of(down))),
+            List.of(),
+            List.of(),
+            true,
+            new NodeReport.Kubelet(""));
+    Map<String, NodeSight> sights = sights("silent silent");
+    sights.put("cp-1", new NodeSight("cp-1", report, NOW, 0));
+
+    // Then
+    assertThat(FaultTolerance.doesWithout("main", view(sights, ADDRESS), "cp-2", Set.of(), NOW))
+        .isEqualTo(spare);
+  }
+
   private static EndpointView view(Map<String, NodeSight> sights, IpAddress... addresses) {
     Map<IpAddress, AddressView> seen = new HashMap<>();
     Stream.of(addresses).forEach(a -> seen.put(a, new AddressView(null, false, null, null)));
