@@ -134,6 +134,12 @@ public final class Drain implements AutoCloseable {
     return count(ATTEMPT);
   }
 
+  /** Works only after the drain has ended. */
+  public String summary() {
+    return "the drain of %s ended after %d s, at attempt %d"
+        .formatted(node.name(), Duration.between(began, endedAt()).toSeconds(), attempts());
+  }
+
   /** What kubectl has printed so far. */
   public String output() {
     return cluster.exec(from, "cat", files + ".log").orThrow("the output of kubectl drain");

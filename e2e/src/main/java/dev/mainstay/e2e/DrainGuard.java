@@ -26,6 +26,7 @@ public record DrainGuard(Mainstay mainstay, String topology) {
     var guide = new Guide("maintenance.md", mainstay.cluster());
     String commands = guide.block("Turn the guard on").replaceAll("\\bmain\\b", topology);
     var _ = guide.run(commands, guide.nodeWithChart());
+    mainstay.replicas().awaitRolledOut();
     awaitIdle();
   }
 
@@ -74,6 +75,19 @@ public record DrainGuard(Mainstay mainstay, String topology) {
   /** Returns the name of the node that has the permit, or empty text. */
   public String permit() {
     return disruption().at("/guard/permit/node").asText();
+  }
+
+  public void awaitPermit(LabNode node) {
+    var _ =
+        Waiting.untilSeen(
+            node.name() + " has the permit", LIMIT, PAUSE, this::permit, node.name()::equals);
+  }
+
+  public void awaitNoPermit() {
+    var _ =
+        await(
+            "no node has the permit",
+            disruption -> disruption.has("guard") && !disruption.path("guard").has("permit"));
   }
 
   /** Waits until {@code reached} accepts {@code status.disruption}, and returns that. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.lab.EtcdMember;
 import dev.mainstay.e2e.lab.ExternalEtcd;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
@@ -131,6 +133,47 @@ class ExternalEtcdE2E {
             etcd.shell(candidate, Duration.ofMinutes(1), step.substring(step.indexOf('\n') + 1))
                 .stderr())
         .startsWith("Refused: etcd answers at");
+  }
+
+  @Test
+  void drainGuardTakesAddressAndApiServerOffOneNode() {
+    Mainstay mainstay = SharedCluster.settled();
+    KubeadmCluster cluster = mainstay.cluster();
+    var guard = new DrainGuard(mainstay, "ext-guard");
+    try (ExternalEtcd etcd = stage.start("guard", 3);
+        ExternalTopology _ = stage.watch("guard", etcd)) {
+      // Given
+      guard.turnOn();
+      LabNode holder = mainstay.holder();
+
+      // When
+      try (Drain drain = Drain.start(cluster, holder)) {
+        var _ = drain.await(SharedCluster.LONG);
+      }
+
+      // Then
+      assertThat(mainstay.kernelHolders(cluster.nodes())).hasSize(1).doesNotContain(holder.name());
+      assertThat(guard.disruption().at("/guard/leaderMoves")).isEmpty();
+      String server = "--server=https://" + mainstay.virtualIp() + ":" + Mainstay.PORT;
+      for (int i = 0; i < 6; i++) {
+        assertThat(cluster.kubectl(server, "get", "--raw", "/api").orThrow("get /api"))
+            .contains("serverAddress")
+            .doesNotContain(holder.address() + ":");
+      }
+      try (Drain next = Drain.start(cluster, cluster.others(holder).getFirst())) {
+        assertThat(guard.awaitWaiting(next.node(), "PermitTaken")).contains(holder.name());
+        next.awaitRefusals(1);
+
+        // When: the operator loses its rights
+        mainstay.set("maintenance.enabled=false");
+
+        // Then
+        var _ = next.await(SharedCluster.LONG);
+      }
+    } finally {
+      cluster.nodes().forEach(node -> Drain.uncordon(cluster, node));
+    }
+    guard.awaitObjects("nothing is left of the guard", List::isEmpty);
   }
 
   /** Both run at the same time, and each resource reports only its own etcd. */

@@ -8,6 +8,7 @@ import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.lab.EtcdLeader;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
@@ -94,6 +95,9 @@ class FailingApiServerE2E {
       assertThat(clients.awaitWorking(LONG)).isTrue();
       assertThat(cluster.faults().processes(victim, "^kube-apiserver ")).isEqualTo(server);
       assertThat(connections().stream().filter(before::contains)).hasSize(before.size() - 1);
+      assertThat(agentLogs())
+          .as("the early signal")
+          .contains("of " + victim.name() + " has lost its etcd member");
     } finally {
       cluster.faults().restartWithEtcd(victim);
     }
@@ -132,6 +136,38 @@ class FailingApiServerE2E {
           elect();
           elect();
         });
+  }
+
+  @Test
+  @Order(6)
+  void serverThatUsesOtherMembersTooKeepsItsConnections() {
+    // Given: a repeated flag adds to the list
+    StaticPods.addFlags(
+        cluster,
+        victim,
+        "kube-apiserver",
+        "--etcd-servers=https://" + bystander.address() + ":2379");
+    mainstay.awaitSettled(3, 1, LONG);
+    new EtcdLeader(cluster).moveTo(bystander);
+
+    // When, Then
+    assertNothingEnds(
+        () -> {
+          cluster.faults().stopEtcd(victim);
+          Waiting.sleep(VERDICT);
+        });
+  }
+
+  /** Read on the nodes, because the victim's API server cannot serve logs. */
+  private String agentLogs() {
+    return String.join(
+        "\n",
+        Parallel.map(
+            cluster.nodes(),
+            node ->
+                cluster
+                    .exec(node, "sh", "-c", "cat /var/log/pods/mainstay-system_*/agent/*.log")
+                    .orThrow("the agent's log")));
   }
 
   /** Freezes etcd's leader until the others have elected a new one. */

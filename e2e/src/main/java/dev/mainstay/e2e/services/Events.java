@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /** The Events of an object. Those of earlier objects with its kind and name count too. */
-record Events(KubeadmCluster cluster, String kind, String name) {
+public record Events(KubeadmCluster cluster, String kind, String name) {
   /** Waits for an Event with this reason whose message contains this text. */
-  void await(String reason, String text) {
+  public void await(String reason, String text) {
     var _ =
         Waiting.untilSeen(
             "%s %s has an Event %s with \"%s\"".formatted(kind, name, reason, text),
