@@ -49,6 +49,12 @@ public record DrainFacts(
     return gone;
   }
 
+  /** Whether a node counts as switched off only because its return is not recorded yet. */
+  boolean nodeIsBack() {
+    Set<String> counted = Disruptions.gone(before);
+    return nodes.stream().anyMatch(node -> !node.gone() && counted.contains(node.name()));
+  }
+
   Optional<GuardedNode> node(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }

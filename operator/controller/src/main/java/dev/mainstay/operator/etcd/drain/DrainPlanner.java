@@ -92,6 +92,8 @@ public final class DrainPlanner {
       releaseBroken(node);
     } else if (taken != null) {
       report.permitTaken(name, taken.node());
+    } else if (safety.of(name).reason() == EtcdReason.NODE_CORDONED && facts.nodeIsBack()) {
+      report.checking(name);
     } else if (safety.of(name).safe() != Truth.TRUE) {
       report.unsafe(name);
     } else if (!probed || facts.before().permit() != null) {

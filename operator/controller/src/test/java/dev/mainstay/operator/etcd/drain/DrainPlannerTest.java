@@ -199,6 +199,19 @@ class DrainPlannerTest {
   }
 
   @Test
+  void returnOfANodeWarnsNoDrainThatWaits() {
+    // Given
+    DrainedCluster cluster = DrainedCluster.of(3).drain("cp-1", "cp-2").pass(10);
+
+    // When
+    cluster.uncordon("cp-1").pass(50);
+
+    // Then
+    assertThat(cluster.drained).containsExactly("cp-2");
+    assertThat(cluster.events).noneMatch(event -> event.startsWith("Warning"));
+  }
+
+  @Test
   void leadershipGoesToANodeThatIsNotDrained() {
     var cluster = DrainedCluster.of(3).drain("cp-1", "cp-2").pass(10);
 
