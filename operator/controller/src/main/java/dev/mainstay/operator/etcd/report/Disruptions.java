@@ -40,8 +40,8 @@ public final class Disruptions {
   }
 
   void observed(EtcdObservation seen) {
-    byCordons = with(byCordons, seen, cordoned(seen));
     GuardStatus state = guard;
+    byCordons = with(byCordons, seen, cordonedOrGone(seen, state));
     byGuard = state == null ? byCordons : with(byGuard, seen, gone(state));
   }
 
@@ -51,7 +51,7 @@ public final class Disruptions {
    */
   Disruption of(EtcdObservation seen, @Nullable GuardStatus state) {
     if (state == null || state.permit() == null) {
-      return judge(seen, byCordons, cordoned(seen));
+      return judge(seen, byCordons, cordonedOrGone(seen, state));
     }
     String holder = state.permit().node();
     return judge(seen, byGuard, gone(state))
@@ -102,8 +102,13 @@ public final class Disruptions {
         seen.nanos(), () -> Evidence.of(seen.view(), addresses, leaving), seen.view().hold());
   }
 
-  private Set<String> cordoned(EtcdObservation seen) {
-    return placement(seen).leaving(seen.view().cordons());
+  /** With the guard's nodes, so that no node is called safe while its drain would wait. */
+  private Set<String> cordonedOrGone(EtcdObservation seen, @Nullable GuardStatus state) {
+    Set<String> nodes = new TreeSet<>(placement(seen).leaving(seen.view().cordons()));
+    if (state != null) {
+      nodes.addAll(gone(state));
+    }
+    return nodes;
   }
 
   private Placement placement(EtcdObservation seen) {

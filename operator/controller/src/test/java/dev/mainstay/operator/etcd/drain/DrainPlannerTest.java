@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.kube.NodeState;
@@ -196,6 +197,22 @@ class DrainPlannerTest {
     assertThat(cluster.events)
         .filteredOn(event -> event.endsWith(message))
         .hasSize(cluster.paused ? 0 : 1);
+  }
+
+  @Test
+  void statusCallsNoNodeSafeBeforeTheGuardDoes() {
+    // Given a guard pod that starts long after the uncordon
+    DrainedCluster cluster = DrainedCluster.of(3).drain("cp-1").pass(10).uncordon("cp-1").pass(2);
+    cluster.objects.set("cp-1", Role.GUARD, "Pending", false);
+    cluster.pass(40);
+
+    // When
+    cluster.objects.set("cp-1", Role.GUARD, "Running", true);
+
+    // Then
+    assertThat(cluster.pass(10).prober.status().disruption().nodes()).doesNotContain("cp-2");
+    assertThat(cluster.pass(26).prober.status().disruption().nodes()).contains("cp-2");
+    assertThat(cluster.drain("cp-2").pass(10).drained).containsExactly("cp-2");
   }
 
   @Test
