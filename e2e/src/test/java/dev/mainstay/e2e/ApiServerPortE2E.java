@@ -146,9 +146,20 @@ class ApiServerPortE2E {
     // Given
     String table = "mainstay_" + (mainstay.endpoint(NAME).getStatus().ports().status() - 9440) / 10;
     String take = "delete table ip %1$s; add table ip %1$s { flags owner; }".formatted(table);
+
+    // When
+    shell(holder, "(echo '%s'; sleep 600) | nft -i >/dev/null 2>&1 &".formatted(take));
+    // The deletion resets the connections that the table redirects, so the probe begins after it.
+    Waiting.until(
+        "another process owns " + table,
+        Duration.ofMinutes(1),
+        Duration.ofMillis(100),
+        () ->
+            cluster
+                .exec(holder, "nft", "list", "table", "ip", table)
+                .stdout()
+                .contains("flags owner"));
     try (OutageProbe probe = probe().patient().start()) {
-      // When
-      shell(holder, "(echo '%s'; sleep 600) | nft -i >/dev/null 2>&1 &".formatted(take));
       try {
         // Then
         awaitRedirectProblem("Operation not permitted");
