@@ -1,5 +1,7 @@
 package dev.mainstay.operator.etcd.client;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.mainstay.operator.etcd.client.pb.ClusterGrpc;
 import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
@@ -22,8 +24,11 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.File;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -146,6 +151,24 @@ public final class FakeEtcd implements AutoCloseable {
     Server server = servers.remove(i);
     if (server != null) {
       server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+      // Java closes the socket only at its selector's next turn, which may come after that.
+      await()
+          .pollInSameThread()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(5))
+          .atMost(Duration.ofMinutes(1))
+          .dontCatchUncaughtExceptions()
+          .until(() -> !listens(i));
+    }
+  }
+
+  private boolean listens(int i) throws IOException {
+    try (var socket = new Socket()) {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(host(i), port));
+      return false;
+    } catch (BindException e) {
+      return true;
     }
   }
 

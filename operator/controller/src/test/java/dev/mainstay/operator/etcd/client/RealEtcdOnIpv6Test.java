@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
+import dev.mainstay.operator.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,11 +48,8 @@ class RealEtcdOnIpv6Test {
     assumeTrue(
         Files.isExecutable(ETCD) || "required".equals(System.getenv("MAINSTAY_E2E")),
         ETCD + " is missing: run make lab");
-    try (var client = new ServerSocket(0, 1, LOOPBACK);
-        var metrics = new ServerSocket(0, 1, LOOPBACK)) {
-      url = URI.create("https://[::1]:" + client.getLocalPort());
-      metricsPort = metrics.getLocalPort();
-    }
+    url = URI.create("https://[::1]:" + FreePorts.next());
+    metricsPort = FreePorts.next();
     etcd =
         new ProcessBuilder(
                 "bash", "-c", START, ETCD.toString(), url.toString(), "http://[::1]:" + metricsPort)
