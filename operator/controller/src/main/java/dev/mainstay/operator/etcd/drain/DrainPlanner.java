@@ -136,6 +136,10 @@ public final class DrainPlanner {
     } else if (!nodes.contains(node)) {
       report.returned(held.node(), "it needs no guard any more");
     } else if (!node.guarded()) {
+      // Its member may win an election before the node is switched off.
+      if (node.gone() && !facts.paused() && mustHandOver(node.name())) {
+        askLeaderToMove(node.name());
+      }
       return at(held, Permit.RELEASED);
     } else if (held.step().equals(Permit.RELEASED)) {
       report.returned(held.node(), "it has its guard again");
@@ -200,17 +204,25 @@ public final class DrainPlanner {
 
   /** Whether the drain has to wait for another leader. */
   private boolean movesLeader(String node) {
-    MoveError error = facts.moveError();
-    if (!leads(node) || (error != null && error.denied())) {
+    if (!mustHandOver(node)) {
       return false;
     }
+    askLeaderToMove(node);
+    report.movingLeader(node, successor(node));
+    return true;
+  }
+
+  private boolean mustHandOver(String node) {
+    MoveError error = facts.moveError();
+    return leads(node) && (error == null || !error.denied());
+  }
+
+  private void askLeaderToMove(String node) {
     Optional<Finding> next = successor(node);
     if (next.isPresent() && timers.due(Kind.LEADER_ASKED, node, MOVE_AGAIN)) {
       changes.add(
           new MoveLeader(node, safety.view().latest().leaderId(), next.get().member().id()));
     }
-    report.movingLeader(node, next);
-    return true;
   }
 
   /** Prefers a member that will not have to hand over again soon. */

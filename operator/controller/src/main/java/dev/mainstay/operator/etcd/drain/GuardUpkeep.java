@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.drain.Timers.Kind;
 import dev.mainstay.operator.etcd.guard.NodeGuard.PodState;
 import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
@@ -143,6 +144,7 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
   private boolean memberMayRun(String node) {
     return !facts.safety().observed()
         || facts.safety().view().findings().stream()
-            .anyMatch(f -> f.good() && f.title().equals(node));
+            .anyMatch(
+                f -> f.good() && (node.equals(f.node()) || Hosts.namedAfter(f.member(), node)));
   }
 }

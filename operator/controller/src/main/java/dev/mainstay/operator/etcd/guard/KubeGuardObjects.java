@@ -140,8 +140,6 @@ public record KubeGuardObjects(KubernetesClient client, GuardSettings settings)
     return new PodState(
         pod.getMetadata().getUid(),
         Objects.requireNonNullElse(status.getPhase(), "Pending"),
-        status.getConditions().stream()
-            .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus())),
         pod.isMarkedForDeletion());
   }
 }

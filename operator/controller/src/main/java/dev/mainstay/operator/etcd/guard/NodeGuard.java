@@ -11,5 +11,5 @@ public record NodeGuard(
     String node, boolean budget, @Nullable PodState guard, @Nullable PodState detector) {
 
   /** A budget holds a pod back only while its phase is Running and it is not terminating. */
-  public record PodState(String uid, String phase, boolean ready, boolean terminating) {}
+  public record PodState(String uid, String phase, boolean terminating) {}
 }

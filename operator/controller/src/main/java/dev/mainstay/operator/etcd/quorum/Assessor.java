@@ -261,7 +261,7 @@ final class Assessor {
     }
     return Hosts.of(member).contains(answer.host())
         || round.nodes().stream()
-            .anyMatch(n -> n.address().equals(answer.host()) && Hosts.namedAfter(member, n));
+            .anyMatch(n -> n.address().equals(answer.host()) && Hosts.namedAfter(member, n.name()));
   }
 
   private @Nullable String nodeOf(Member member, @Nullable Answer answer) {

@@ -72,7 +72,7 @@ public final class Hosts {
     Set<String> hosts =
         Stream.concat(of(member).stream(), answeredAt.stream()).collect(Collectors.toSet());
     Predicate<NodeFact> byAddress = node -> !Collections.disjoint(hosts, node.addresses());
-    Predicate<NodeFact> byName = node -> namedAfter(member, node);
+    Predicate<NodeFact> byName = node -> namedAfter(member, node.name());
     return nodes
         .filter(byAddress.or(byName))
         .max(
@@ -89,8 +89,8 @@ public final class Hosts {
   }
 
   /** kubeadm gives a member the name of its node. k3s and RKE2 add eight random hex digits. */
-  static boolean namedAfter(Member member, NodeFact node) {
-    return member.name().startsWith(node.name())
-        && SUFFIX.matcher(member.name().substring(node.name().length())).matches();
+  public static boolean namedAfter(Member member, String node) {
+    return member.name().startsWith(node)
+        && SUFFIX.matcher(member.name().substring(node.length())).matches();
   }
 }

@@ -203,11 +203,11 @@ class DrainPlannerTest {
   void statusCallsNoNodeSafeBeforeTheGuardDoes() {
     // Given a guard pod that starts long after the uncordon
     DrainedCluster cluster = DrainedCluster.of(3).drain("cp-1").pass(10).uncordon("cp-1").pass(2);
-    cluster.objects.set("cp-1", Role.GUARD, "Pending", false);
+    cluster.objects.set("cp-1", Role.GUARD, "Pending");
     cluster.pass(40);
 
     // When
-    cluster.objects.set("cp-1", Role.GUARD, "Running", true);
+    cluster.objects.set("cp-1", Role.GUARD, "Running");
 
     // Then
     assertThat(cluster.pass(10).prober.status().disruption().nodes()).doesNotContain("cp-2");
@@ -237,6 +237,28 @@ class DrainPlannerTest {
         .extracting(GuardStatus.LeaderMove::term)
         .containsExactly(7L);
     assertThat(cluster.events).noneMatch(event -> event.startsWith("Warning"));
+  }
+
+  @Test
+  void drainedNodeHandsTheLeadershipOverAgain() {
+    var cluster = DrainedCluster.of(3).drain("cp-1").pass(10);
+
+    cluster.sim.preferredLeader = 0;
+    cluster.sim.term++;
+    cluster.pass(4);
+
+    assertThat(cluster.sim.leader()).isEqualTo(2);
+    assertThat(cluster.state()).isEqualTo("cp-1 Released; [cp-1]; []");
+  }
+
+  @Test
+  void memberOfADeletedNodeStaysGoneUnderTheNameThatK3sGivesIt() {
+    var cluster = new DrainedCluster(3);
+    cluster.sim.names.put(1, "cp-2-1a2b3c4d");
+
+    cluster.pass(40).drain("cp-2", "cp-3").pass(10).deleteNode("cp-2").pass(60);
+
+    assertThat(cluster.state()).isEqualTo("free; [cp-2]; [cp-3 NodeCordoned]");
   }
 
   @Test

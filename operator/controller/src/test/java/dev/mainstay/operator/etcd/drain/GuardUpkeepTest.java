@@ -53,7 +53,7 @@ class GuardUpkeepTest {
   void endedGuardIsReplacedUnlessItsNodeIsCordoned(String phase, boolean cordoned, String reason) {
     var cluster = cordoned ? DrainedCluster.of(3).cordon("cp-2") : DrainedCluster.of(3);
 
-    cluster.objects.set("cp-2", Role.GUARD, phase, false);
+    cluster.objects.set("cp-2", Role.GUARD, phase);
 
     assertThat(cluster.pass(4).status().reason()).isEqualTo(reason);
     assertThat(cluster.events)

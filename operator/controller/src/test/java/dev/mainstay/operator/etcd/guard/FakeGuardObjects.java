@@ -29,9 +29,9 @@ public final class FakeGuardObjects implements GuardObjects {
   }
 
   /** Changes the status of a pod that exists. */
-  public void set(String node, Role role, String phase, boolean ready) {
+  public void set(String node, Role role, String phase) {
     String uid = Objects.requireNonNull(pods.get(role.podName(node))).uid();
-    pods.put(role.podName(node), new PodState(uid, phase, ready, false));
+    pods.put(role.podName(node), new PodState(uid, phase, false));
     watchers.forEach(Runnable::run);
   }
 
@@ -69,8 +69,7 @@ public final class FakeGuardObjects implements GuardObjects {
       return Optional.of("the budget is missing");
     }
     if (refusal.isEmpty()) {
-      pods.putIfAbsent(
-          role.podName(node), new PodState("pod-" + ++created, "Running", true, false));
+      pods.putIfAbsent(role.podName(node), new PodState("pod-" + ++created, "Running", false));
       watchers.forEach(Runnable::run);
     }
     return refusal;

@@ -80,14 +80,7 @@ class KubeGuardObjectsTest {
     // Given
     create("cp-1");
     Pod guard = pod(GUARD);
-    guard.setStatus(
-        new PodStatusBuilder()
-            .withPhase("Running")
-            .addNewCondition()
-            .withType("Ready")
-            .withStatus("True")
-            .endCondition()
-            .build());
+    guard.setStatus(new PodStatusBuilder().withPhase("Running").build());
     client.resource(guard).updateStatus();
 
     // When
@@ -99,8 +92,8 @@ class KubeGuardObjectsTest {
             new NodeGuard(
                 "cp-1",
                 true,
-                new PodState(uid(GUARD), "Running", true, false),
-                new PodState(uid(DETECTOR), "Pending", false, false)));
+                new PodState(uid(GUARD), "Running", false),
+                new PodState(uid(DETECTOR), "Pending", false)));
   }
 
   @Test

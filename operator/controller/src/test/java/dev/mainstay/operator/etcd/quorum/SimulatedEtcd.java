@@ -60,7 +60,7 @@ public final class SimulatedEtcd {
   /** When the server certificate of a member expires. */
   public final Map<Integer, Instant> servedUntil = new HashMap<>();
 
-  final Map<Integer, String> names = new HashMap<>();
+  public final Map<Integer, String> names = new HashMap<>();
 
   /** Members whose node was deleted. */
   public final Set<Integer> nodesGone = new HashSet<>();

@@ -49,7 +49,8 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
 
   /**
    * Nothing connects to this server. The agent drains it to make kube-vip withdraw its routes,
-   * because the statistics page can change only servers.
+   * because the statistics page can change only servers. It is there without the drain guard too,
+   * so that turning the guard on replaces no load balancer.
    */
   void routeSwitch(ConfigWord address) {
     file.section(() -> file.line(word("server allowed"), address), word("backend routes"));
