@@ -63,6 +63,13 @@ public final class EtcdCallException extends Exception {
                 .anyMatch(text(e)::contains));
   }
 
+  /** {@code harmless}: the error with which etcd says that the work is already done. */
+  void throwUnless(String harmless) throws EtcdCallException {
+    if (!harmless.equals(getMessage())) {
+      throw this;
+    }
+  }
+
   /** Turns an error of gRPC into one of ours. */
   static EtcdCallException of(StatusRuntimeException e) {
     Failure failure = failure(e);

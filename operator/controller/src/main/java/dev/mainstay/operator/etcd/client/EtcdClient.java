@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All requests of Mainstay to etcd. Only {@link #moveLeader} changes anything. There is no request
- * for alarms, because up to etcd 3.7 it would be a raft proposal. Thread-safe.
+ * All requests of Mainstay to etcd. Only {@link #moveLeader}, {@link #removeMember}, {@link
+ * #compact}, {@link #defragment} and {@link #disarmNoSpace} change anything. If etcd has users,
+ * they need root. There is no request that lists alarms, because up to etcd 3.7 it would be a raft
+ * proposal. Thread-safe.
  *
  * <p>Every call goes to exactly one member. {@code clientUrl} has the scheme https, a host and a
  * port. {@code timeout} is more than 0 ms, and covers the whole call with connection and TLS
@@ -68,6 +70,40 @@ public interface EtcdClient extends AutoCloseable {
    *     users and ours is not root. After a timeout the move may still happen. Retrying is safe.
    */
   void moveLeader(URI leaderUrl, long targetId, Duration timeout) throws EtcdCallException;
+
+  /**
+   * Asks a voter to remove another member for good. A member that is already gone is no error.
+   *
+   * @throws EtcdCallException if etcd refuses, because too few members would be left. After a
+   *     timeout the removal may still happen.
+   */
+  void removeMember(URI clientUrl, long memberId, Duration timeout) throws EtcdCallException;
+
+  /**
+   * The current revision of the keys, from a linearizable read. So an answer also proves a quorum,
+   * and that this member has caught up.
+   */
+  long revision(URI clientUrl, Duration timeout) throws EtcdCallException;
+
+  /**
+   * Lets all members drop the versions of keys that were replaced or deleted up to {@code
+   * revision}. Returns when this member has finished, also if the revision was compacted before.
+   *
+   * @throws EtcdCallException after a timeout, the compaction may go on. Retrying is safe.
+   */
+  void compact(URI clientUrl, long revision, Duration timeout) throws EtcdCallException;
+
+  /**
+   * Lets this member copy its data to a new file. It answers nothing meanwhile. A {@link #status}
+   * without an answer closes the connection, so do not use the client of a prober.
+   *
+   * @throws EtcdCallException if the disk has no room for the copy. After a timeout the member goes
+   *     on.
+   */
+  void defragment(URI clientUrl, Duration timeout) throws EtcdCallException;
+
+  /** Ends the alarm NOSPACE that {@code memberId} has raised, if there is one, and no other. */
+  void disarmNoSpace(URI clientUrl, long memberId, Duration timeout) throws EtcdCallException;
 
   /**
    * Reads the metrics of a member from {@code /metrics} on its client port. The page is not part of

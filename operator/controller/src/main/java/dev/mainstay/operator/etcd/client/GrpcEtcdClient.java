@@ -4,11 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.TlsFiles.Content;
+import dev.mainstay.operator.etcd.client.pb.AlarmRequest;
 import dev.mainstay.operator.etcd.client.pb.ClusterGrpc;
+import dev.mainstay.operator.etcd.client.pb.CompactionRequest;
+import dev.mainstay.operator.etcd.client.pb.DefragmentRequest;
 import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
 import dev.mainstay.operator.etcd.client.pb.MemberListRequest;
 import dev.mainstay.operator.etcd.client.pb.MemberListResponse;
+import dev.mainstay.operator.etcd.client.pb.MemberRemoveRequest;
 import dev.mainstay.operator.etcd.client.pb.MoveLeaderRequest;
 import dev.mainstay.operator.etcd.client.pb.RangeRequest;
 import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
@@ -198,6 +202,50 @@ public final class GrpcEtcdClient implements EtcdClient {
   public void moveLeader(URI leaderUrl, long targetId, Duration timeout) throws EtcdCallException {
     var request = MoveLeaderRequest.newBuilder().setTargetID(targetId).build();
     var _ = call(leaderUrl, timeout, MaintenanceGrpc.getMoveLeaderMethod(), request, false);
+  }
+
+  @Override
+  public void removeMember(URI clientUrl, long memberId, Duration timeout)
+      throws EtcdCallException {
+    var request = MemberRemoveRequest.newBuilder().setID(memberId).build();
+    try {
+      var _ = call(clientUrl, timeout, ClusterGrpc.getMemberRemoveMethod(), request, false);
+    } catch (EtcdCallException e) {
+      e.throwUnless("etcdserver: member not found");
+    }
+  }
+
+  @Override
+  public long revision(URI clientUrl, Duration timeout) throws EtcdCallException {
+    return call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false).getHeader().getRevision();
+  }
+
+  @Override
+  public void compact(URI clientUrl, long revision, Duration timeout) throws EtcdCallException {
+    var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
+    try {
+      var _ = call(clientUrl, timeout, KVGrpc.getCompactMethod(), request, false);
+    } catch (EtcdCallException e) {
+      e.throwUnless("etcdserver: mvcc: required revision has been compacted");
+    }
+  }
+
+  @Override
+  public void defragment(URI clientUrl, Duration timeout) throws EtcdCallException {
+    var request = DefragmentRequest.getDefaultInstance();
+    var _ = call(clientUrl, timeout, MaintenanceGrpc.getDefragmentMethod(), request, false);
+  }
+
+  @Override
+  public void disarmNoSpace(URI clientUrl, long memberId, Duration timeout)
+      throws EtcdCallException {
+    var request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.Action.DEACTIVATE)
+            .setAlarm(AlarmRequest.Type.NOSPACE)
+            .setMemberID(memberId)
+            .build();
+    var _ = call(clientUrl, timeout, MaintenanceGrpc.getAlarmMethod(), request, false);
   }
 
   @Override

@@ -116,7 +116,36 @@ class InstantEtcd implements EtcdClient {
 
   @Override
   public void moveLeader(URI leaderUrl, long targetId, Duration timeout) {
-    throw new AssertionError("observing must not change etcd");
+    throw changed();
+  }
+
+  @Override
+  public void removeMember(URI url, long memberId, Duration timeout) {
+    throw changed();
+  }
+
+  @Override
+  public void compact(URI url, long revision, Duration timeout) {
+    throw changed();
+  }
+
+  @Override
+  public void defragment(URI url, Duration timeout) {
+    throw changed();
+  }
+
+  @Override
+  public void disarmNoSpace(URI url, long memberId, Duration timeout) {
+    throw changed();
+  }
+
+  @Override
+  public long revision(URI url, Duration timeout) {
+    return 1;
+  }
+
+  private static AssertionError changed() {
+    return new AssertionError("observing must not change etcd");
   }
 
   @Override
