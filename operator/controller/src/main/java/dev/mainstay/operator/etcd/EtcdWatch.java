@@ -70,6 +70,7 @@ public record EtcdWatch(
     Predicate<Node> selector = selector(spec, nodes);
     List<Node> selected = sorted.stream().filter(selector).toList();
     Integer members = spec.expectations().members();
+    GuardStatus guard = spec.guardsDrains() ? guardStatus(topology) : null;
     var targets =
         new EtcdTargets(
             topology.getMetadata().getName(),
@@ -89,10 +90,10 @@ public record EtcdWatch(
             spec.expectations().allowEven(),
             facts(sorted.stream().filter(selector.negate())),
             Layout.OTHER,
-            Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0));
-    GuardStatus guard = spec.guardsDrains() ? guardStatus(topology) : null;
+            Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0),
+            guard == null ? List.of() : guard.leaderMoves());
     return new EtcdWatch(
-        guard == null ? targets : targets.withLeaderMoves(guard.leaderMoves()),
+        targets,
         external == null ? "" : external.secretRef().name(),
         spec.probe().intervalSeconds(),
         spec.actions().mode() == ActionMode.Recommend,

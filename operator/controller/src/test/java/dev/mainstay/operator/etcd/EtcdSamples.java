@@ -69,7 +69,7 @@ public final class EtcdSamples {
     Layout layout = endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER;
     return new EtcdTargets(
         name, port, nodes, true, tolerance, endpoints, Map.of(), members, false, false, List.of(),
-        layout, 0);
+        layout, 0, List.of());
   }
 
   /** On the usual port. {@code election}: the timeout in the spec, or 0. */
@@ -81,7 +81,8 @@ public final class EtcdSamples {
       Layout layout,
       int election) {
     return new EtcdTargets(
-        "main", 2379, nodes, api, 1, urls, Map.of(), 0, false, false, others, layout, election);
+        "main", 2379, nodes, api, 1, urls, Map.of(), 0, false, false, others, layout, election,
+        List.of());
   }
 
   /** Probes an external etcd each second, and expects no fault tolerance of it. */

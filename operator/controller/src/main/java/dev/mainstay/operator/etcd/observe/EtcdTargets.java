@@ -57,56 +57,6 @@ public record EtcdTargets(
     leaderMoves = leaderMoves == null ? List.of() : List.copyOf(leaderMoves);
   }
 
-  /** Without moves of the leader. */
-  public EtcdTargets(
-      String topology,
-      int clientPort,
-      List<NodeFact> nodes,
-      boolean apiReachable,
-      int minFaultTolerance,
-      List<URI> endpoints,
-      Map<String, String> zones,
-      int expectedMembers,
-      boolean requireZoneTolerance,
-      boolean allowEven,
-      List<NodeFact> otherNodes,
-      Layout layout,
-      int electionTimeoutSeconds) {
-    this(
-        topology,
-        clientPort,
-        nodes,
-        apiReachable,
-        minFaultTolerance,
-        endpoints,
-        zones,
-        expectedMembers,
-        requireZoneTolerance,
-        allowEven,
-        otherNodes,
-        layout,
-        electionTimeoutSeconds,
-        List.of());
-  }
-
-  public EtcdTargets withLeaderMoves(List<LeaderMove> moves) {
-    return new EtcdTargets(
-        topology,
-        clientPort,
-        nodes,
-        apiReachable,
-        minFaultTolerance,
-        endpoints,
-        zones,
-        expectedMembers,
-        requireZoneTolerance,
-        allowEven,
-        otherNodes,
-        layout,
-        electionTimeoutSeconds,
-        moves);
-  }
-
   /** Whether the members run on the nodes. Otherwise {@link #endpoints} names them. */
   public boolean stacked() {
     return endpoints.isEmpty();

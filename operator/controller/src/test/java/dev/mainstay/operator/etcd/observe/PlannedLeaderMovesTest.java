@@ -3,7 +3,6 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.guard.GuardSamples;
 import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Rules;
@@ -12,6 +11,7 @@ import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,8 +63,21 @@ class PlannedLeaderMovesTest {
   }
 
   private static Rules rules(GuardStatus status) {
-    return EtcdSamples.targets(2379, List.of(), List.of())
-        .withLeaderMoves(status.leaderMoves())
+    return new EtcdTargets(
+            "main",
+            2379,
+            List.of(),
+            true,
+            1,
+            List.of(),
+            Map.of(),
+            0,
+            false,
+            false,
+            List.of(),
+            Layout.OTHER,
+            0,
+            status.leaderMoves())
         .seenWith(true, Layout.KUBEADM)
         .rules(Rules.DEFAULT_HOLD);
   }
