@@ -1,0 +1,176 @@
+package dev.mainstay.operator.etcd;
+
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.etcd.actions.ActionMemory;
+import dev.mainstay.operator.etcd.actions.ActionPlanner;
+import dev.mainstay.operator.etcd.actions.Situation;
+import dev.mainstay.operator.etcd.actions.SpacePlanner;
+import dev.mainstay.operator.etcd.client.EtcdCallException;
+import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.client.Failure;
+import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.observe.EtcdProber;
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.recovery.Recovery;
+import dev.mainstay.operator.etcd.recovery.RecoveryFile;
+import dev.mainstay.operator.etcd.report.BackupMetrics;
+import dev.mainstay.operator.etcd.report.EtcdMetrics;
+import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.etcd.report.GuardMetrics;
+import dev.mainstay.operator.etcd.report.PageReporter;
+import dev.mainstay.operator.etcd.report.StatusFactory;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** One watched cluster: its prober, and the advice, report and metrics from its rounds. */
+final class WatchedEtcd {
+  private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(3);
+
+  private final WatchDependencies with;
+  private final Predicate<WatchedEtcd> hasRecoveryFile;
+  private final EtcdClient client;
+  private final EtcdProber prober;
+  private final StatusFactory factory;
+  private final PageReporter reporter;
+  private final MeterRegistry metrics;
+  private volatile EtcdWatch watch;
+  private volatile ActionMemory actions = ActionMemory.NONE;
+  private volatile Recovery recovery = Recovery.NONE;
+
+  WatchedEtcd(EtcdWatch first, WatchDependencies with, Predicate<WatchedEtcd> hasRecoveryFile) {
+    this.with = with;
+    this.hasRecoveryFile = hasRecoveryFile;
+    metrics = new CompositeMeterRegistry().add(with.registry());
+    watch = first;
+    client = with.clients().apply(first);
+    prober =
+        new EtcdProber(
+            this::targets, client, with.detour(), with.clock(), with.nanos(), first.times());
+    factory =
+        new StatusFactory(
+            with.clock(),
+            with.nanos(),
+            with.staleAfter(),
+            with.addresses(),
+            with.observer(),
+            this::advise);
+    reporter =
+        new PageReporter(prober::latest, factory, view -> SpacePlanner.plan(targets(), view));
+    factory.disruptions().recorded(first.guard());
+    prober.listen(factory::observed);
+    prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
+    prober.listen(this::remember);
+  }
+
+  void start(Consumer<EtcdObservation> listener) {
+    metrics.config().commonTags("topology", watch.topology());
+    prober.listen(EtcdMetrics.register(metrics, reporter));
+    BackupMetrics backups = new BackupMetrics(metrics);
+    prober.listen(_ -> backups.show(watch.backup()));
+    var drains = new GuardMetrics(metrics);
+    prober.listen(_ -> drains.show(watch.guard()));
+    prober.listen(listener);
+    with.memory().take(watch).ifPresent(this::resume);
+    prober.start();
+  }
+
+  EtcdWatch watch() {
+    return watch;
+  }
+
+  Optional<EtcdObservation> latest() {
+    return prober.latest();
+  }
+
+  StatusFactory factory() {
+    return factory;
+  }
+
+  EtcdReport report() {
+    return reporter.get();
+  }
+
+  void moveLeader(long from, long to) throws EtcdCallException {
+    URI leader =
+        prober
+            .url(from)
+            .orElseThrow(
+                () ->
+                    new EtcdCallException(Failure.UNREACHABLE, "the leader does not answer", null));
+    client.moveLeader(leader, to, MOVE_TIMEOUT);
+  }
+
+  private void resume(EtcdMemory.Kept kept) {
+    prober.resume(kept.membership(), kept.history());
+    recovery = kept.recovery();
+  }
+
+  private void remember(EtcdObservation seen) {
+    EtcdTargets targets = targets();
+    Recovery next = recovery.next(targets, seen.view(), with.pagePort(), watch.backup());
+    recovery = next;
+    with.memory().observed(seen, watch, next);
+    if (hasRecoveryFile.test(this)) {
+      RecoveryFile.of(with.observer(), targets, seen.view(), next, with.pagePort(), watch.backup())
+          .ifPresent(with.memory()::offer);
+    }
+  }
+
+  private EtcdTargets targets() {
+    return watch.targets().seenWith(with.apiReachable().getAsBoolean(), client.layout());
+  }
+
+  /**
+   * Adds recommended actions and the recovery plan to a status. Every replica collects the data for
+   * them, so a new leader can answer at once.
+   */
+  private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
+    ActionMemory known = actions;
+    return status
+        .withBackup(watch.backup(), status.conditions())
+        .withAdvice(
+            watch.recommend()
+                ? ActionPlanner.plan(situation(seen, with.clock().instant()), known)
+                : null,
+            recovery.published(targets(), seen.view()).orElse(null));
+  }
+
+  private Situation situation(EtcdObservation seen, Instant at) {
+    EtcdWatch now = watch;
+    return new Situation(
+        at,
+        seen,
+        targets(),
+        Set.copyOf(now.cordoned()),
+        now.paused(),
+        now.times().hold(),
+        now.backup() != null && now.backup().runningOn() != null);
+  }
+
+  /** Takes over new settings. Returns false if a new prober is needed for them. */
+  boolean takes(EtcdWatch now) {
+    EtcdWatch old = watch;
+    if (!old.secret().equals(now.secret())
+        || old.intervalSeconds() != now.intervalSeconds()
+        || !now.asksAllOf(old.targets().endpoints())) {
+      return false;
+    }
+    watch = now;
+    factory.disruptions().recorded(now.guard());
+    return true;
+  }
+
+  void close() {
+    prober.close();
+    client.close();
+    metrics.clear();
+    metrics.close();
+  }
+}
