@@ -76,14 +76,15 @@ spec:
               actions:
                 default:
                   mode: Observe
-                description: What the operator says should be done about etcd.
+                description: "Whether the operator recommends repairs of etcd, or carries them out."
                 properties:
                   mode:
                     default: Observe
-                    description: Recommend fills status.plannedActions with what should be done and the exact command. The operator runs none of them.
+                    description: "Recommend fills status.plannedActions with what should be done and the exact command. Repair also removes a dead member whose Node was deleted, cures a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true."
                     enum:
                     - Observe
                     - Recommend
+                    - Repair
                     type: string
                 type: object
               backup:
@@ -215,7 +216,7 @@ spec:
                 - message: spec.external.endpoints must not repeat a url. Remove the second one.
                   rule: "self.endpoints.all(e, self.endpoints.exists_one(f, f.url == e.url))"
               paused:
-                description: "While true no Events are recorded for this resource, for planned work on etcd. Observation, backups, status and metrics go on."
+                description: "While true no repair runs and no Events are recorded for this resource, for planned work on etcd. Observation, backups, status and metrics go on."
                 type: boolean
               probe:
                 default:
@@ -1125,7 +1126,7 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               plannedActions:
-                description: "What should be done, most urgent first; only with spec.actions.mode Recommend. The operator does none of it."
+                description: "What should be done, most urgent first; only with spec.actions.mode Recommend or Repair."
                 items:
                   properties:
                     blockedBy:
@@ -1308,6 +1309,92 @@ spec:
                     type: array
                 required:
                 - steps
+                type: object
+              repairs:
+                description: What the operator has changed in etcd; only with spec.actions.mode Repair.
+                properties:
+                  actions:
+                    description: "The last repairs, oldest first."
+                    items:
+                      properties:
+                        memberID:
+                          description: Id of the member that it is about.
+                          pattern: "^[0-9a-f]{16}$"
+                          type: string
+                        message:
+                          description: "What was done, or why it failed."
+                          maxLength: 1024
+                          type: string
+                        result:
+                          description: "Whether it has ended, and how."
+                          enum:
+                          - Failed
+                          - Running
+                          - Succeeded
+                          type: string
+                        time:
+                          description: When it began.
+                          maxLength: 40
+                          type: string
+                        type:
+                          description: "RemoveOrphan, MoveLeader, or DisarmNoSpace for the whole cure of a full database."
+                          enum:
+                          - Defragment
+                          - DisarmNoSpace
+                          - EvictLearner
+                          - MoveLeader
+                          - RemoveOrphan
+                          type: string
+                      required:
+                      - message
+                      - result
+                      - time
+                      - type
+                      type: object
+                    maxItems: 16
+                    type: array
+                  leaderMoves:
+                    description: "The last moves of etcd's leadership off a cordoned node, oldest first. They do not count as LeaderChurn."
+                    items:
+                      properties:
+                        term:
+                          description: Raft term of the leader that was asked to hand over.
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: integer
+                        time:
+                          description: When it was first asked.
+                          maxLength: 40
+                          type: string
+                      required:
+                      - term
+                      - time
+                      type: object
+                    maxItems: 16
+                    type: array
+                  nodes:
+                    description: The Node on which each member last worked. Only its deletion allows a removal.
+                    items:
+                      properties:
+                        memberID:
+                          description: Id of the member.
+                          pattern: "^[0-9a-f]{16}$"
+                          type: string
+                        node:
+                          description: Name of the node.
+                          maxLength: 253
+                          type: string
+                        nodeUID:
+                          description: UID of its Node object.
+                          maxLength: 64
+                          type: string
+                      required:
+                      - memberID
+                      - node
+                      - nodeUID
+                      type: object
+                    maxItems: 16
+                    type: array
                 type: object
               state:
                 description: "The worst thing that is true now, after its hold time."

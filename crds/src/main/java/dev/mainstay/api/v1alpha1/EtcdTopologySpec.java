@@ -38,10 +38,12 @@ public record EtcdTopologySpec(
     @Default("{}") @JsonPropertyDescription("How often the members are asked.") Probe probe,
     @Default("{}") @JsonPropertyDescription("What counts as good enough.")
         Expectations expectations,
-    @Default("{}") @JsonPropertyDescription("What the operator says should be done about etcd.")
+    @Default("{}")
+        @JsonPropertyDescription(
+            "Whether the operator recommends repairs of etcd, or carries them out.")
         Actions actions,
     @JsonPropertyDescription(
-            "While true no Events are recorded for this resource, for planned work on etcd."
+            "While true no repair runs and no Events are recorded for this resource, for planned work on etcd."
                 + " Observation, backups, status and metrics go on.")
         boolean paused,
     @JsonPropertyDescription(
@@ -82,6 +84,11 @@ public record EtcdTopologySpec(
       boolean paused,
       @Nullable BackupSpec backup) {
     this(topology, stacked, external, probe, expectations, actions, paused, backup, null);
+  }
+
+  /** Whether {@code actions.mode} is Repair. */
+  public boolean wantsRepairs() {
+    return actions.mode() == ActionMode.Repair;
   }
 
   /** Whether {@code disruption.guard} is true. */
@@ -232,22 +239,26 @@ public record EtcdTopologySpec(
     }
   }
 
-  /** Whether the operator also recommends actions. It carries none of them out. */
+  /** Whether the operator also recommends actions, or carries them out. */
   public record Actions(
       @Default("Observe")
           @JsonPropertyDescription(
               "Recommend fills status.plannedActions with what should be done and the exact"
-                  + " command. The operator runs none of them.")
+                  + " command. Repair also removes a dead member whose Node was deleted, cures a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true.")
           ActionMode mode) {
     public Actions {
       mode = mode == null ? ActionMode.Observe : mode;
     }
   }
 
-  /** Observe reports the state only. Recommend also lists what a person should do. */
+  /**
+   * Observe reports the state only. Recommend also lists what a person should do. Repair does some
+   * of it.
+   */
   public enum ActionMode {
     Observe,
-    Recommend
+    Recommend,
+    Repair
   }
 
   /** What etcd must provide. If it does not, the state is AtRisk or Degraded. */

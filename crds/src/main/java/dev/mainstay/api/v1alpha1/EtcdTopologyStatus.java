@@ -63,14 +63,16 @@ public record EtcdTopologyStatus(
         @Nullable List<Condition> conditions,
     @Size(max = 32)
         @JsonPropertyDescription(
-            "What should be done, most urgent first; only with spec.actions.mode Recommend. The"
-                + " operator does none of it.")
+            "What should be done, most urgent first; only with spec.actions.mode Recommend or Repair.")
         @Nullable List<PlannedAction> plannedActions,
     @JsonPropertyDescription(
             "How to get the quorum back. It appears when the quorum is lost, and stays the same until"
                 + " the old cluster has a quorum again, or the new one has as many voters.")
         @Nullable RecoveryPlan recoveryPlan,
-    @JsonPropertyDescription("The backups; only with spec.backup.") @Nullable BackupStatus backup) {
+    @JsonPropertyDescription("The backups; only with spec.backup.") @Nullable BackupStatus backup,
+    @JsonPropertyDescription(
+            "What the operator has changed in etcd; only with spec.actions.mode Repair.")
+        @Nullable RepairStatus repairs) {
 
   /** Without backups. */
   public EtcdTopologyStatus(
@@ -114,6 +116,75 @@ public record EtcdTopologyStatus(
         null);
   }
 
+  /** Without repairs. */
+  public EtcdTopologyStatus(
+      @Nullable Long observedGeneration,
+      @Nullable State state,
+      @Nullable String summary,
+      @Nullable String quorumText,
+      @Nullable String clusterId,
+      @Nullable String etcdVersion,
+      @Nullable QuorumStatus quorum,
+      @Nullable LeaderStatus leader,
+      @Nullable List<MemberStatus> members,
+      @Nullable List<FailureDomain> failureDomains,
+      @Nullable List<OrphanMember> orphanMembers,
+      @Nullable List<String> nodesWithoutMember,
+      @Nullable Disruption disruption,
+      @Nullable Probe probe,
+      @Nullable List<Transition> history,
+      @Nullable List<Condition> conditions,
+      @Nullable List<PlannedAction> plannedActions,
+      @Nullable RecoveryPlan recoveryPlan,
+      @Nullable BackupStatus backup) {
+    this(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        null);
+  }
+
+  /** Returns a copy with these repairs. */
+  public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
+    return new EtcdTopologyStatus(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        done);
+  }
+
   /** Returns a copy with these backups, and with these conditions in place of its own. */
   public EtcdTopologyStatus withBackup(
       @Nullable BackupStatus backups, @Nullable List<Condition> allConditions) {
@@ -136,7 +207,8 @@ public record EtcdTopologyStatus(
         allConditions,
         plannedActions,
         recoveryPlan,
-        backups);
+        backups,
+        repairs);
   }
 
   /** Returns a copy with this answer about the nodes that may be taken down. */
@@ -160,7 +232,8 @@ public record EtcdTopologyStatus(
         conditions,
         plannedActions,
         recoveryPlan,
-        backup);
+        backup,
+        repairs);
   }
 
   /** The field {@code disruption.guard}; null if either is absent. */
@@ -190,7 +263,8 @@ public record EtcdTopologyStatus(
         conditions,
         actions,
         recovery,
-        backup);
+        backup,
+        repairs);
   }
 
   /**
@@ -217,7 +291,8 @@ public record EtcdTopologyStatus(
         conditions,
         plannedActions,
         recoveryPlan,
-        backup);
+        backup,
+        repairs);
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */

@@ -118,7 +118,11 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     Optional<String> unwritten =
         seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()));
     EtcdTopologyStatus now =
-        unwritten.map(note -> ReadyNote.add(step.status(), note)).orElse(step.status());
+        unwritten
+            .map(note -> ReadyNote.add(step.status(), note))
+            .orElse(step.status())
+            .withRepairs(
+                before != null && topology.getSpec().wantsRepairs() ? before.repairs() : null);
     boolean news = !sameMeaning(now, before);
     boolean alive = !Objects.equals(probe(now), probe(before));
     boolean write =

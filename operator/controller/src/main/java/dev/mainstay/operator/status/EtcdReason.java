@@ -102,6 +102,8 @@ public enum EtcdReason implements Reason {
   MEMBERS_DIFFER("MembersDiffer"),
   // Only an Event.
   RECOVERY_FILE_NOT_WRITTEN("RecoveryFileNotWritten"),
+  REPAIRED("Repaired"),
+  REPAIR_FAILED("RepairFailed"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.
