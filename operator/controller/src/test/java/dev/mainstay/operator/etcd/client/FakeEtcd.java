@@ -7,6 +7,8 @@ import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
 import dev.mainstay.operator.etcd.client.pb.MemberListRequest;
 import dev.mainstay.operator.etcd.client.pb.MemberListResponse;
+import dev.mainstay.operator.etcd.client.pb.MemberRemoveRequest;
+import dev.mainstay.operator.etcd.client.pb.MemberRemoveResponse;
 import dev.mainstay.operator.etcd.client.pb.MoveLeaderRequest;
 import dev.mainstay.operator.etcd.client.pb.MoveLeaderResponse;
 import dev.mainstay.operator.etcd.client.pb.RangeRequest;
@@ -31,6 +33,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,8 +78,11 @@ public final class FakeEtcd implements AutoCloseable {
   /** The raft term. Each move of the leader begins a new one. */
   public final AtomicInteger term = new AtomicInteger(7);
 
-  /** Whether the client lacks the right to move the leader. */
+  /** Whether the client lacks the right to move the leader or to remove a member. */
   public volatile boolean movesDenied;
+
+  /** Ids of the members that were removed. */
+  public final Set<Long> removed = ConcurrentHashMap.newKeySet();
 
   private final int port;
   private final Map<Integer, Server> servers = new ConcurrentHashMap<>();
@@ -213,7 +219,9 @@ public final class FakeEtcd implements AutoCloseable {
       if (mode(m) != Mode.UNSTARTED) {
         member.setName("cp-" + m).addClientURLs("https://" + host(m) + ":2379");
       }
-      answer.addMembers(member);
+      if (!removed.contains(member.getID())) {
+        answer.addMembers(member);
+      }
     }
     return answer.build();
   }
@@ -253,6 +261,20 @@ public final class FakeEtcd implements AutoCloseable {
 
     Cluster(int i) {
       this.i = i;
+    }
+
+    @Override
+    public void memberRemove(MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> to) {
+      if (called(i, "member remove") == Mode.HANGING) {
+        return;
+      }
+      if (movesDenied) {
+        fail(to, Status.PERMISSION_DENIED, "etcdserver: permission denied");
+      } else if (removed.add(request.getID())) {
+        answer(to, MemberRemoveResponse.getDefaultInstance());
+      } else {
+        fail(to, Status.NOT_FOUND, "etcdserver: member not found");
+      }
     }
 
     @Override

@@ -66,6 +66,21 @@ class GrpcEtcdClientTest {
   }
 
   @Test
+  void removingAMemberThatIsGoneIsNoError() throws Exception {
+    // Given
+    etcd.mode(2, Mode.UNSTARTED);
+    client.removeMember(etcd.url(1), 2, LONG);
+
+    // When
+    client.removeMember(etcd.url(1), 2, LONG);
+
+    // Then
+    assertThat(client.localMembers(etcd.url(1), LONG).members())
+        .extracting(Member::id)
+        .containsExactly(1L);
+  }
+
+  @Test
   void readDeniedForPermissionProvesQuorum() throws Exception {
     // Given
     etcd.mode(1, Mode.READ_DENIED);
