@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.drain.DrainReport;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param cordoned names of the selected nodes that take no new pods, ascending
  * @param backup as the leader has last written it; null without backups
  * @param guard as the leader has last written it; null without the drain guard
+ * @param repairs as they were last written; null unless the mode is Repair
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdWatch(
@@ -52,7 +54,8 @@ public record EtcdWatch(
     boolean paused,
     List<String> cordoned,
     @Nullable BackupStatus backup,
-    @Nullable GuardStatus guard) {
+    @Nullable GuardStatus guard,
+    @Nullable RepairStatus repairs) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -71,6 +74,11 @@ public record EtcdWatch(
     List<Node> selected = sorted.stream().filter(selector).toList();
     Integer members = spec.expectations().members();
     GuardStatus guard = spec.guardsDrains() ? guardStatus(topology) : null;
+    RepairStatus repairs = spec.wantsRepairs() ? repairStatus(topology) : null;
+    var moves =
+        Stream.concat(
+            Stream.ofNullable(guard).flatMap(g -> g.leaderMoves().stream()),
+            Stream.ofNullable(repairs).flatMap(r -> r.leaderMoves().stream()));
     var targets =
         new EtcdTargets(
             topology.getMetadata().getName(),
@@ -91,16 +99,23 @@ public record EtcdWatch(
             facts(sorted.stream().filter(selector.negate())),
             Layout.OTHER,
             Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0),
-            guard == null ? List.of() : guard.leaderMoves());
+            moves.toList());
     return new EtcdWatch(
         targets,
         external == null ? "" : external.secretRef().name(),
         spec.probe().intervalSeconds(),
-        spec.actions().mode() == ActionMode.Recommend,
+        spec.actions().mode() != ActionMode.Observe,
         spec.paused(),
         selected.stream().filter(Node::cordoned).map(Node::name).toList(),
         topology.getStatus() == null ? null : topology.getStatus().backup(),
-        guard);
+        guard,
+        repairs);
+  }
+
+  static RepairStatus repairStatus(EtcdTopology topology) {
+    return Optional.ofNullable(topology.getStatus())
+        .map(EtcdTopologyStatus::repairs)
+        .orElse(RepairStatus.EMPTY);
   }
 
   static GuardStatus guardStatus(EtcdTopology topology) {

@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.RefusingMembers;
 import dev.mainstay.operator.etcd.report.EtcdReport;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
  * Runs a prober for each EtcdTopology, with a report and metrics. None of them needs the Kubernetes
  * API. Thread-safe.
  */
-public final class EtcdWatches implements EtcdSource, GuardedEtcd, AutoCloseable {
+public final class EtcdWatches implements EtcdSource, RepairedEtcd, AutoCloseable {
   private final WatchDependencies with;
   private final Exclusions exclusions;
   private final StatusFactory unwatched;
@@ -75,7 +76,8 @@ public final class EtcdWatches implements EtcdSource, GuardedEtcd, AutoCloseable
             registry,
             addresses,
             memory,
-            pagePort);
+            pagePort,
+            new RepairJournal(registry));
     this.exclusions = new Exclusions(nanos);
     this.unwatched = new StatusFactory(clock, nanos, staleAfter, addresses, observer);
     this.noTopology = new PageReporter(Optional::empty, unwatched, view -> Optional.empty());
@@ -176,11 +178,30 @@ public final class EtcdWatches implements EtcdSource, GuardedEtcd, AutoCloseable
 
   @Override
   public void moveLeader(String topology, long from, long to) throws EtcdCallException {
+    watched(topology).moveLeader(from, to);
+  }
+
+  @Override
+  public void removeMember(String topology, long through, long member) throws EtcdCallException {
+    watched(topology).removeMember(through, member);
+  }
+
+  private WatchedEtcd watched(String topology) throws EtcdCallException {
     WatchedEtcd watch = running.get(topology);
     if (watch == null) {
       throw new EtcdCallException(Failure.UNREACHABLE, "the leader does not answer", null);
     }
-    watch.moveLeader(from, to);
+    return watch;
+  }
+
+  @Override
+  public Optional<Rounds> rounds(String topology) {
+    return Optional.ofNullable(running.get(topology)).flatMap(WatchedEtcd::rounds);
+  }
+
+  @Override
+  public RepairJournal journal() {
+    return with.journal();
   }
 
   public Exclusions exclusions() {

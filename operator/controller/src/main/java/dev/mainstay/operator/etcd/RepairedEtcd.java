@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /** What the leader's repairs need of the watched clusters. */
 public interface RepairedEtcd extends GuardedEtcd {
-  /** The latest round, with the present time and settings; empty before the first. */
-  Optional<Situation> situation(String topology);
+  /** The latest round with the present time and settings, and what all rounds have shown. */
+  record Rounds(Situation seen, ActionMemory memory) {}
 
-  /** What the rounds so far have shown. */
-  ActionMemory actionMemory(String topology);
+  /** Empty before the first round. It does not block. */
+  Optional<Rounds> rounds(String topology);
 
-  /** Asks the member {@code through} to remove another, and waits a few seconds for that. */
+  /** Asks the leader {@code through} to remove another member, and waits a few seconds for that. */
   void removeMember(String topology, long through, long member) throws EtcdCallException;
 
   RepairJournal journal();

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd;
 
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -22,4 +23,5 @@ record WatchDependencies(
     MeterRegistry registry,
     AddressSurvival addresses,
     EtcdMemory memory,
-    int pagePort) {}
+    int pagePort,
+    RepairJournal journal) {}

@@ -1,6 +1,8 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.RepairStatus;
+import dev.mainstay.operator.etcd.RepairedEtcd.Rounds;
 import dev.mainstay.operator.etcd.actions.ActionMemory;
 import dev.mainstay.operator.etcd.actions.ActionPlanner;
 import dev.mainstay.operator.etcd.actions.Situation;
@@ -32,6 +34,7 @@ import java.util.function.Predicate;
 /** One watched cluster: its prober, and the advice, report and metrics from its rounds. */
 final class WatchedEtcd {
   private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration REMOVE_TIMEOUT = Duration.ofSeconds(5);
 
   private final WatchDependencies with;
   private final Predicate<WatchedEtcd> hasRecoveryFile;
@@ -98,13 +101,24 @@ final class WatchedEtcd {
   }
 
   void moveLeader(long from, long to) throws EtcdCallException {
-    URI leader =
-        prober
-            .url(from)
-            .orElseThrow(
-                () ->
-                    new EtcdCallException(Failure.UNREACHABLE, "the leader does not answer", null));
-    client.moveLeader(leader, to, MOVE_TIMEOUT);
+    client.moveLeader(leaderUrl(from), to, MOVE_TIMEOUT);
+  }
+
+  void removeMember(long leader, long member) throws EtcdCallException {
+    client.removeMember(leaderUrl(leader), member, REMOVE_TIMEOUT);
+  }
+
+  private URI leaderUrl(long id) throws EtcdCallException {
+    return prober
+        .url(id)
+        .orElseThrow(
+            () -> new EtcdCallException(Failure.UNREACHABLE, "the leader does not answer", null));
+  }
+
+  Optional<Rounds> rounds() {
+    return prober
+        .latest()
+        .map(seen -> new Rounds(situation(seen, with.clock().instant()), actions));
   }
 
   private void resume(EtcdMemory.Kept kept) {
@@ -133,7 +147,9 @@ final class WatchedEtcd {
    */
   private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
     ActionMemory known = actions;
+    RepairStatus repairs = watch.repairs();
     return status
+        .withRepairs(repairs == null ? null : with.journal().complete(watch.topology(), repairs))
         .withBackup(watch.backup(), status.conditions())
         .withAdvice(
             watch.recommend()

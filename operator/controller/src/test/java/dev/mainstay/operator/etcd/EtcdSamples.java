@@ -95,6 +95,7 @@ public final class EtcdSamples {
         false,
         List.of(),
         null,
+        null,
         null);
   }
 
