@@ -1,6 +1,5 @@
 package dev.mainstay.operator.etcd.client;
 
-import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.etcd.client.pb.ClusterGrpc;
 import dev.mainstay.operator.etcd.client.pb.KVGrpc;
@@ -26,11 +25,9 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -158,22 +155,22 @@ public final class FakeEtcd implements AutoCloseable {
     if (server != null) {
       server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
       // Java closes the socket only at its selector's next turn, which may come after that.
-      await()
-          .pollInSameThread()
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(5))
-          .atMost(Duration.ofMinutes(1))
-          .dontCatchUncaughtExceptions()
-          .until(() -> !listens(i));
+      for (int tries = 0; listens(i); tries++) {
+        if (tries == 6000) {
+          throw new IllegalStateException(
+              url(i) + " is still open a minute after its server ended");
+        }
+        Thread.sleep(10);
+      }
     }
   }
 
-  private boolean listens(int i) throws IOException {
+  private boolean listens(int i) {
     try (var socket = new Socket()) {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host(i), port));
       return false;
-    } catch (BindException e) {
+    } catch (IOException e) {
       return true;
     }
   }
