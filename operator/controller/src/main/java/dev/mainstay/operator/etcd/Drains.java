@@ -166,7 +166,6 @@ public final class Drains implements DrainGuard {
 
   private synchronized void carryOut(EtcdTopology topology, DrainPlan plan) {
     timers = plan.timers();
-    traffic.gone(Disruptions.gone(plan.status()));
     applier.apply(topology, plan);
   }
 
@@ -191,7 +190,6 @@ public final class Drains implements DrainGuard {
   @Override
   public synchronized void cleanUp() {
     if (!cleaned && etcd.guarded().isEmpty()) {
-      traffic.gone(Set.of());
       forgetTimers();
       objects.list().keySet().forEach(objects::remove);
       cleaned = true;

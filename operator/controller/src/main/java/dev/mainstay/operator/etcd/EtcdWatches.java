@@ -1,7 +1,6 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -164,9 +163,9 @@ public final class EtcdWatches implements EtcdSource, RepairedEtcd, AutoCloseabl
     return guardedWatch().map(EtcdWatch::topology);
   }
 
-  /** The node that has the drain guard's permit. */
-  public Optional<String> permit() {
-    return guardedWatch().map(EtcdWatch::guard).map(GuardStatus::permit).map(Permit::node);
+  /** The drain guard's state in the resource. */
+  public Optional<GuardStatus> guardStatus() {
+    return guardedWatch().map(EtcdWatch::guard);
   }
 
   private Optional<EtcdWatch> guardedWatch() {

@@ -112,7 +112,7 @@ final class Probes implements AutoCloseable {
   synchronized void watchTargets() {
     observer.watch(targets.endpoints());
     etcd.update(targets.etcd());
-    traffic.permit(etcd.permit());
+    traffic.recorded(etcd.guardStatus());
   }
 
   @Override

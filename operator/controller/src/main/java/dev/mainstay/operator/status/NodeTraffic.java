@@ -1,8 +1,6 @@
 package dev.mainstay.operator.status;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * Takes the clients away from a node that is being drained: its API server leaves the load
@@ -10,12 +8,6 @@ import java.util.Set;
  * concurrent use.
  */
 public interface NodeTraffic {
-  /** Names the node with the permit, as the status records it. Every replica calls this. */
-  void permit(Optional<String> node);
-
-  /** Names the nodes that may go down at any time. No virtual IP is handed to them. */
-  void gone(Set<String> nodes);
-
   /** How far the traffic has left the node with the permit. Only the leading replica knows. */
   Progress progress(String node);
 

@@ -1,7 +1,9 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the drain guard has decided.
@@ -14,6 +16,12 @@ public record Drain(Optional<String> permit, Set<String> gone) {
 
   public Drain {
     gone = Set.copyOf(gone);
+  }
+
+  public static Drain of(GuardStatus guard) {
+    return new Drain(
+        Optional.ofNullable(guard.permit()).map(GuardStatus.Permit::node),
+        guard.gone().stream().map(GuardStatus.Gone::node).collect(Collectors.toSet()));
   }
 
   public boolean permits(String node) {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Passes the drain guard's decision to the endpoints' reconciles, and their answers back.
@@ -23,9 +22,9 @@ public final class DrainExchange {
   }
 
   /** Returns whether the decision is another one now. */
-  public synchronized boolean change(UnaryOperator<Drain> change) {
+  public synchronized boolean change(Drain next) {
     Drain before = drain;
-    drain = change.apply(before);
+    drain = next;
     if (!drain.permit().equals(before.permit())) {
       answers.clear();
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,21 +36,16 @@ public final class EndpointTraffic implements NodeTraffic {
     this.clock = clock;
   }
 
-  @Override
-  public void permit(Optional<String> node) {
-    change(drain -> new Drain(node, drain.gone()));
-    told = true;
-  }
-
-  @Override
-  public void gone(Set<String> nodes) {
-    change(drain -> new Drain(drain.permit(), nodes));
-  }
-
-  private void change(UnaryOperator<Drain> change) {
-    if (observer.drains().change(change)) {
+  /**
+   * Takes note of the guard's state in the resource. Every replica calls this, so that one which
+   * leads again does not act on the drains of its earlier term.
+   */
+  public void recorded(Optional<GuardStatus> guard) {
+    Drain drain = guard.map(Drain::of).orElse(Drain.NONE);
+    if (observer.drains().change(drain)) {
       observer.endpoints().forEach(observer::changed);
     }
+    told = true;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.endpoint.SnapshotBuilder.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
@@ -10,6 +11,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.status.NodeTraffic;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -44,7 +46,7 @@ class EndpointTrafficTest {
   void agentsGetNoPageBeforeThePermitIsKnown() {
     assertThat(traffic.page(Set.of())).isEmpty();
 
-    traffic.permit(Optional.of("cp-2"));
+    permit("cp-2");
 
     assertThat(traffic.page(Set.of("cp-3")).flatMap(LeavingNodes::parse))
         .contains(new LeavingNodes(Set.of("cp-2"), Set.of(), Set.of("cp-3")));
@@ -52,12 +54,12 @@ class EndpointTrafficTest {
 
   @Test
   void answerCountsOnlyForItsPermit() {
-    traffic.permit(Optional.of("cp-2"));
+    permit("cp-2");
     left("cp-2", NOW);
     assertThat(traffic.progress("cp-2").hasLeft()).isTrue();
     assertThat(traffic.progress("cp-3").hasLeft()).isFalse();
 
-    traffic.permit(Optional.of("cp-3"));
+    permit("cp-3");
     left("cp-2", NOW);
 
     assertThat(traffic.progress("cp-3").hasLeft()).isFalse();
@@ -65,7 +67,7 @@ class EndpointTrafficTest {
 
   @Test
   void oldAnswerDoesNotCountAndStartsAReconcile() {
-    traffic.permit(Optional.of("cp-2"));
+    permit("cp-2");
     left("cp-2", NOW.minus(EndpointTraffic.VALID));
     reconciles.clear();
 
@@ -82,6 +84,25 @@ class EndpointTrafficTest {
             EndpointTraffic.announcedElsewhere(
                 AnnouncementTest.snapshot(states).view(), drain, NOW))
         .hasSize(announced);
+  }
+
+  @Test
+  void nodeThatHasReturnedMayHoldAnAddressAgain() {
+    recorded("{gone: [{node: cp-1, bootID: a}]}");
+    assertThat(observer.drains().current().releases("cp-1")).isTrue();
+
+    permit("cp-3");
+
+    assertThat(observer.drains().current()).isEqualTo(new Drain(Optional.of("cp-3"), Set.of()));
+  }
+
+  private void permit(String node) {
+    recorded("{permit: {node: %s}}".formatted(node));
+  }
+
+  private void recorded(String guard) {
+    traffic.recorded(
+        Optional.of(new KubernetesSerialization().unmarshal("---\n" + guard, GuardStatus.class)));
   }
 
   private void left(String node, Instant at) {

@@ -225,12 +225,6 @@ final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
   }
 
   @Override
-  public void permit(Optional<String> node) {}
-
-  @Override
-  public void gone(Set<String> names) {}
-
-  @Override
   public Progress progress(String node) {
     return traffic;
   }
