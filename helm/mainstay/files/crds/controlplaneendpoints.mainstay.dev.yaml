@@ -603,6 +603,10 @@ spec:
                       description: Its InternalIP.
                       maxLength: 45
                       type: string
+                    certNotAfter:
+                      description: When the certificate expires that its API server showed last.
+                      maxLength: 40
+                      type: string
                     configHash:
                       description: Hash of the keepalived configuration in use.
                       maxLength: 64

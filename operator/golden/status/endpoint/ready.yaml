@@ -27,18 +27,21 @@ nodes:
   loadBalancer: "2/2"
   readyBackends: 3
   configHash: "8254c329a9"
+  certNotAfter: "2027-01-01T00:00:00Z"
 - name: "cp-2"
   address: "192.0.2.12"
   role: "Backup"
   loadBalancer: "2/2"
   readyBackends: 3
   configHash: "8254c329a9"
+  certNotAfter: "2027-01-01T00:00:00Z"
 - name: "cp-3"
   address: "192.0.2.13"
   role: "Backup"
   loadBalancer: "2/2"
   readyBackends: 3
   configHash: "8254c329a9"
+  certNotAfter: "2027-01-01T00:00:00Z"
 ports:
   answer: 9443
   status: 9444
@@ -62,6 +65,17 @@ conditions:
   status: "True"
   reason: "CertificateCovers"
   message: "Every API server's certificate names every virtual IP."
+  observedGeneration: 1
+  lastTransitionTime: "2026-01-01T00:00:00Z"
+- type: "CertificatesValid"
+  status: "True"
+  reason: "Valid"
+  message: "No certificate expires before 2027-01-01T00:00:00Z among these: API server's\
+    \ certificate on cp-1, API server's certificate on cp-2, API server's certificate\
+    \ on cp-3. Not checked: the client certificates of API servers, controller managers,\
+    \ schedulers, kubelets and administrators, the front proxy's, the files of other\
+    \ nodes, and those of etcd's members (see the EtcdTopology for the served ones).\
+    \ Run kubeadm certs check-expiration on each control-plane node."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ClusterUsesEndpoint"

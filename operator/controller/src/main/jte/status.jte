@@ -38,7 +38,8 @@
 </head>
 <body>
 <h1>Control plane</h1>
-<p class="unknown">${view.seenFrom()}</p>
+<p class="unknown">${view.seenFrom()}</p>@if(!view.warning().isEmpty())
+<p class="bad">${view.warning()}</p>@endif
 
 <h2>Virtual IPs</h2>
 @if(view.addresses().isEmpty())

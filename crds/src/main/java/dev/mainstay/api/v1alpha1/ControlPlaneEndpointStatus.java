@@ -158,7 +158,22 @@ public record ControlPlaneEndpointStatus(
           @Nullable String configHash,
       @Size(max = 40)
           @JsonPropertyDescription("Only while the node gives no status: when it last did.")
-          @Nullable String lastSeen) {}
+          @Nullable String lastSeen,
+      @Size(max = 40)
+          @JsonPropertyDescription("When the certificate expires that its API server showed last.")
+          @Nullable String certNotAfter) {
+    /** A node whose certificate is not known. */
+    public NodeStatus(
+        String name,
+        @Nullable String address,
+        @Nullable Role role,
+        @Nullable String loadBalancer,
+        @Nullable Integer readyBackends,
+        @Nullable String configHash,
+        @Nullable String lastSeen) {
+      this(name, address, role, loadBalancer, readyBackends, configHash, lastSeen, null);
+    }
+  }
 
   /** The node's VRRP state for the first virtual IP, or Holder if it holds any virtual IP. */
   public enum Role {

@@ -50,7 +50,7 @@ public final class Main {
   Main(Settings settings, Supplier<Config> api, LongSupplier nanos) {
     this.settings = settings;
     this.api = api;
-    probes = new Probes(settings, nanos, () -> session != null);
+    probes = new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile());
     leader = new LeaderParts(settings, probes);
     readiness =
         new Readiness(

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.mainstay.operator.endpoint.observe.CertificateWatch;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
@@ -10,29 +11,37 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
 import dev.mainstay.operator.etcd.EtcdMemory;
+import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
+import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.PoolDependencies;
 import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.cluster.Agents;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.CertificateDates;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of a replica that observe. They run as long as the process, also without the API. */
 final class Probes implements AutoCloseable {
   private static final Duration STALE_AFTER = Duration.ofMinutes(3);
+  private static final Duration CERTIFICATE_ROUND = Duration.ofSeconds(5);
 
   final LongSupplier nanos;
   final Clock clock = Clock.systemUTC();
@@ -46,6 +55,7 @@ final class Probes implements AutoCloseable {
   final EndpointTraffic traffic;
   final PeerTransitions peers;
   final Surroundings surroundings;
+  private final CertificateWatch certificates;
   final MetricsPort etcdMetrics;
   final EtcdWatches etcd;
   final Supplier<String> recoveryFileProblem;
@@ -54,7 +64,12 @@ final class Probes implements AutoCloseable {
   final KnownPools knownPools;
   final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  Probes(Settings settings, LongSupplier nanos, BooleanSupplier apiReachable) {
+  /** {@code clusterCa}: the file with the API servers' CA; null outside a cluster. */
+  Probes(
+      Settings settings,
+      LongSupplier nanos,
+      BooleanSupplier apiReachable,
+      Supplier<@Nullable String> clusterCa) {
     this.nanos = nanos;
     targets = new Targets(settings.stateDir(), json);
     var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
@@ -67,7 +82,12 @@ final class Probes implements AutoCloseable {
             threads,
             settings.hostAddress().socket(settings.httpPort()),
             observer::changed);
-    surroundings = new Surroundings(threads, nanos, observer::changed);
+    certificates =
+        new CertificateWatch(
+            settings.apiPort(),
+            served -> new CertificateFiles(settings, clusterCa.get(), etcdSecrets()).dates(served),
+            nanos);
+    surroundings = new Surroundings(threads, nanos, certificates, observer::changed);
     etcdMetrics =
         new MetricsPort(
             settings.etcdMetricsPort(),
@@ -106,6 +126,33 @@ final class Probes implements AutoCloseable {
                 on ->
                     new PoolDependencies(
                         on, agents, new PoolMetrics(registry), json, clock, nanos));
+    threads.execute(this::watchCertificates);
+  }
+
+  CertificateDates certificateDates() {
+    return certificates.dates(apiServers().keySet());
+  }
+
+  private void watchCertificates() {
+    var guard = new LoopGuard("certificates");
+    try {
+      while (true) {
+        Thread.sleep(CERTIFICATE_ROUND);
+        guard.run(() -> certificates.refresh(apiServers(), clock.instant()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Map<String, IpAddress> apiServers() {
+    Map<String, IpAddress> byNode = new HashMap<>();
+    targets.endpoints().forEach(endpoint -> endpoint.nodes().forEach(byNode::putIfAbsent));
+    return byNode;
+  }
+
+  private List<String> etcdSecrets() {
+    return targets.etcd().stream().map(EtcdWatch::secret).toList();
   }
 
   /** Several informers call this, and an older permit must not overwrite a newer one. */

@@ -5,14 +5,15 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.report.EtcdPage;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
+import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.web.StatusView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Everything that one replica knows, for people. The virtual IPs come first, because people usually
- * read this page when the API does not answer.
+ * Everything that one replica knows, for people. Expired certificates and the virtual IPs come
+ * first, because people usually read this page when the API does not answer.
  */
 record ReplicaPage(
     String node,
@@ -21,15 +22,24 @@ record ReplicaPage(
     boolean leading,
     List<EndpointReport> endpoints,
     List<EtcdReport> etcd,
-    PoolPage pools) {
+    PoolPage pools,
+    CertificateReport certificates) {
 
   String text() {
-    return seenFrom() + "\n\n" + EndpointPage.of(endpoints, now) + EtcdPage.of(etcd) + pools.text();
+    return seenFrom()
+        + "\n\n"
+        + certificates.warning().map(warning -> warning + "\n\n").orElse("")
+        + EndpointPage.of(endpoints, now)
+        + EtcdPage.of(etcd)
+        + pools.text()
+        + "\n"
+        + certificates.table();
   }
 
   /** The same for a browser. */
   StatusView view() {
-    return StatusView.of(seenFrom(), endpoints, etcd, pools, now, text());
+    return StatusView.of(
+        seenFrom(), certificates.warning().orElse(""), endpoints, etcd, pools, now, text());
   }
 
   private String seenFrom() {

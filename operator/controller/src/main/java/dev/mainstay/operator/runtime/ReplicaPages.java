@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
+import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.web.HtmlPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ record ReplicaPages(
             probes.targets,
             probes.etcd,
             probes.knownPools,
+            now -> new CertificateReport(probes.certificateDates(), settings.layout(), now),
             () -> session.get() != null,
             this::leading);
     return new HttpPages(

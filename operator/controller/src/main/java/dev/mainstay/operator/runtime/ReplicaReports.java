@@ -9,12 +9,14 @@ import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.report.PoolPage;
+import dev.mainstay.operator.status.CertificateReport;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** The content of a replica's pages. It comes from the probes, and needs no API server. */
 record ReplicaReports(
@@ -24,6 +26,7 @@ record ReplicaReports(
     Targets targets,
     EtcdWatches etcd,
     KnownPools pools,
+    Function<Instant, CertificateReport> certificates,
     BooleanSupplier apiReachable,
     BooleanSupplier leading) {
   ReplicaPage page() {
@@ -36,7 +39,8 @@ record ReplicaReports(
         leading.getAsBoolean(),
         endpoints,
         etcd.reports(),
-        poolPage(endpoints));
+        poolPage(endpoints),
+        certificates.apply(now));
   }
 
   private List<EndpointReport> endpoints(Instant now) {
@@ -76,6 +80,7 @@ record ReplicaReports(
     List<EtcdReport> reports = etcd.reports();
     page.put("etcd", reports.getFirst());
     page.put("moreEtcd", reports.subList(1, reports.size()));
+    page.put("certificates", certificates.apply(clock.instant()).read());
     if (!pools.all().isEmpty()) {
       page.put("poolAddresses", poolPage(endpoints(clock.instant())).rows());
     }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * What the browser shows, in the order of the page. Pure.
  *
  * @param seenFrom sentence with the node of this replica and the time
+ * @param warning of certificates that expire; empty if there is none
  * @param nodes every control-plane node that is known, by name
  * @param mayGoDown which nodes may be taken down now, and why not the others
  * @param services the addresses of the pools that are in use
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StatusView(
     String seenFrom,
+    String warning,
     List<Address> addresses,
     List<Node> nodes,
     String mayGoDown,
@@ -103,6 +105,7 @@ public record StatusView(
   /** {@code text}: the page for terminals. */
   public static StatusView of(
       String seenFrom,
+      String warning,
       List<EndpointReport> endpoints,
       List<EtcdReport> topologies,
       PoolPage pools,
@@ -117,6 +120,7 @@ public record StatusView(
         .forEach(names::add);
     return new StatusView(
         seenFrom,
+        warning,
         endpoints.stream().flatMap(e -> addresses(e, now)).toList(),
         names.stream().map(name -> node(name, endpoints, topologies)).toList(),
         mayGoDown(topologies),

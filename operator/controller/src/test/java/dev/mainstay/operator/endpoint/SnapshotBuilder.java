@@ -72,6 +72,7 @@ public final class SnapshotBuilder {
   private List<IpPrefix> serviceRanges = List.of();
   private List<Snapshot.NamedServer> servers = List.of();
   private Layout layout = Layout.KUBEADM;
+  private Instant now = NOW;
   private Set<IpAddress> served = Set.of();
   private DataPlanes planes = DataPlanes.NONE;
   private Set<String> missing = Set.of();
@@ -312,6 +313,11 @@ public final class SnapshotBuilder {
     return this;
   }
 
+  public SnapshotBuilder at(Instant time) {
+    now = time;
+    return this;
+  }
+
   public Snapshot build() {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
     SpecValues.addresses(endpoint.getSpec())
@@ -321,7 +327,7 @@ public final class SnapshotBuilder {
         endpoint.getSpec().routed() ? List.of() : SpecValues.addresses(endpoint.getSpec());
     return new Snapshot(
         endpoint,
-        NOW,
+        now,
         nodes,
         new Snapshot.Cluster(
             Stream.concat(nodes.values().stream(), others.stream()).toList(),
@@ -343,7 +349,7 @@ public final class SnapshotBuilder {
         leftovers,
         new Shrink(Set.of(), missing, new Verdict.Allow()),
         view,
-        Holders.of(addresses, nodes.keySet(), view, NOW, "observer", Map.of(), leases),
+        Holders.of(addresses, nodes.keySet(), view, now, "observer", Map.of(), leases),
         moves,
         former,
         surroundings,

@@ -34,6 +34,9 @@ class AdviceLoopTest {
       Set.of(
           EndpointReason.KUBELET_NEEDS_VIRTUAL_IP,
           EndpointReason.ADDRESS_NOT_IN_CERTIFICATE,
+          EndpointReason.CERTIFICATE_EXPIRING,
+          EndpointReason.CERTIFICATE_EXPIRED,
+          EndpointReason.AUTHORITY_EXPIRING,
           EndpointReason.OTHER_SERVER_NAMED,
           EndpointReason.ANONYMOUS_ACCESS_OFF,
           EndpointReason.HEALTH_CHECK_FORBIDDEN,

@@ -10,6 +10,9 @@ import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
+import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.CertificateReport;
+import dev.mainstay.operator.status.Layout;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +36,15 @@ class ReplicaPageTest {
 
     // When
     String page =
-        new ReplicaPage("cp-2", NOW, false, false, List.of(endpoint), List.of(etcd), PoolPage.EMPTY)
+        new ReplicaPage(
+                "cp-2",
+                NOW,
+                false,
+                false,
+                List.of(endpoint),
+                List.of(etcd),
+                PoolPage.EMPTY,
+                new CertificateReport(CertificateDates.NONE, Layout.KUBEADM, NOW))
             .text();
 
     // Then

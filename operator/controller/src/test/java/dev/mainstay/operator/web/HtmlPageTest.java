@@ -70,7 +70,7 @@ class HtmlPageTest {
 
     // When
     String html =
-        HtmlPage.of(StatusView.of("", List.of(), List.of(report), PoolPage.EMPTY, NOW, ""));
+        HtmlPage.of(StatusView.of("", "", List.of(), List.of(report), PoolPage.EMPTY, NOW, ""));
 
     // Then
     assertThat(html)
@@ -86,7 +86,7 @@ class HtmlPageTest {
     var reports = List.of(new EtcdReport("main", "cp-3", null, null, false, status, null));
 
     // When
-    String html = HtmlPage.of(StatusView.of("", List.of(), reports, PoolPage.EMPTY, NOW, ""));
+    String html = HtmlPage.of(StatusView.of("", "", List.of(), reports, PoolPage.EMPTY, NOW, ""));
 
     // Then
     for (String page : List.of(html, EtcdPage.of(reports))) {
@@ -133,7 +133,7 @@ class HtmlPageTest {
     var topologies = List.of(etcd("events", events), etcd("main", ETCD));
 
     // When
-    StatusView view = StatusView.of("", List.of(), topologies, PoolPage.EMPTY, NOW, "");
+    StatusView view = StatusView.of("", "", List.of(), topologies, PoolPage.EMPTY, NOW, "");
 
     // Then
     assertThat(view.nodes())
@@ -178,7 +178,8 @@ class HtmlPageTest {
 
     // When
     StatusView view =
-        StatusView.of("", List.of(endpoint), List.of(etcd("main", "{}")), PoolPage.EMPTY, NOW, "");
+        StatusView.of(
+            "", "", List.of(endpoint), List.of(etcd("main", "{}")), PoolPage.EMPTY, NOW, "");
 
     // Then
     assertThat(view.nodes()).extracting(Node::etcd).containsExactly(Fact.UNKNOWN);
@@ -198,7 +199,7 @@ class HtmlPageTest {
     var pools = new PoolPage(List.of(row));
 
     // Then
-    assertThat(HtmlPage.of(StatusView.of("", List.of(), List.of(), pools, NOW, "")))
+    assertThat(HtmlPage.of(StatusView.of("", "", List.of(), List.of(), pools, NOW, "")))
         .contains("&lt;x-a&gt;", "&lt;x-b&gt;", "&lt;x-c&gt;", "&lt;x-d&gt;")
         .doesNotContain("<x-");
   }
@@ -237,6 +238,7 @@ class HtmlPageTest {
             null);
     return StatusView.of(
         "Seen from node cp-3.",
+        "",
         List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
         topologies,
         PoolPage.EMPTY,

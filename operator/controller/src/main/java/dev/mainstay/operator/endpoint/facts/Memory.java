@@ -33,6 +33,9 @@ public final class Memory {
   /** Identifies a component's pod on a node. A replacement pod has the same identity. */
   public record NodePod(String node, Component component) {}
 
+  /** A Warning Event that was written. */
+  public record Warning(String reason, Instant at) {}
+
   public final String uid;
   public final Reminders reminders;
   public final Stopwatch<Span> spans;
@@ -75,6 +78,9 @@ public final class Memory {
 
   /** Last status whose changes were reported as Events; null before the first one. */
   public @Nullable ControlPlaneEndpointStatus told;
+
+  /** The last warning of an expiry; null while no certificate has to be renewed. */
+  public @Nullable Warning certificateWarning;
 
   /** Node that held the virtual IPs when the removal stopped it; null before that. */
   public @Nullable String lastHolder;

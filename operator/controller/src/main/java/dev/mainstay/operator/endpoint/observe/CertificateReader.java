@@ -4,13 +4,20 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -21,13 +28,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Reads the certificate that a server shows in a TLS handshake. Nothing is sent, and only the names
- * in the certificate are used, so no authority has to confirm it.
+ * and dates in the certificate are used, so no authority has to confirm it.
  */
 final class CertificateReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int IP_ADDRESS = 7; // GeneralName's tag in RFC 5280
 
-  private final SSLContext tls = acceptingAll();
+  private CertificateReader() {}
 
   /** For connections on which nothing is sent. */
   static SSLContext acceptingAll() {
@@ -45,18 +52,39 @@ final class CertificateReader {
    *
    * @param addresses IP addresses among the subject alternative names, as the JDK writes them
    */
-  record Seen(Set<IpAddress> addresses, Instant expires) {}
+  record Seen(Set<IpAddress> addresses, X509Certificate certificate) {}
+
+  /** Asks all servers at the same time. The result has those that answered, by node. */
+  static Map<String, Seen> read(Map<String, IpAddress> servers, int port) {
+    Map<String, Seen> answers = new ConcurrentHashMap<>();
+    List<Callable<Object>> reads = new ArrayList<>();
+    servers.forEach(
+        (node, address) ->
+            reads.add(
+                Executors.callable(
+                    () -> read(address, port).ifPresent(seen -> answers.put(node, seen)))));
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var _ = threads.invokeAll(reads, Handshake.WHOLE.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return answers;
+  }
 
   /** Empty if there is no handshake within two seconds, or no readable certificate. */
-  Optional<Seen> read(IpAddress address, int port) {
+  private static Optional<Seen> read(IpAddress address, int port) {
+    // A new context, because a resumed session would give the certificate of the first handshake.
+    SSLContext tls = acceptingAll();
     try (Socket plain = new Socket()) {
       plain.connect(address.socket(port), (int) TIMEOUT.toMillis());
       plain.setSoTimeout((int) TIMEOUT.toMillis());
       try (SSLSocket socket =
           (SSLSocket) tls.getSocketFactory().createSocket(plain, address.toString(), port, true)) {
         socket.startHandshake();
-        return socket.getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
-            ? Optional.of(new Seen(addresses(leaf), leaf.getNotAfter().toInstant()))
+        Certificate shown = socket.getSession().getPeerCertificates()[0];
+        Handshake.leave(socket);
+        return shown instanceof X509Certificate leaf
+            ? Optional.of(new Seen(addresses(leaf), leaf))
             : Optional.empty();
       }
     } catch (IOException | CertificateParsingException e) {

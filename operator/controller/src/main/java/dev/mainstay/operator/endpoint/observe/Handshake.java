@@ -25,7 +25,7 @@ final class Handshake {
   private static final int STEP_MILLIS = 2000;
 
   /** The limit of a step starts again with each byte that arrives. */
-  private static final Duration WHOLE = Duration.ofMillis(3 * STEP_MILLIS);
+  static final Duration WHOLE = Duration.ofMillis(3 * STEP_MILLIS);
 
   private final SSLContext tls = CertificateReader.acceptingAll();
   private final InetSocketAddress target;
@@ -71,7 +71,7 @@ final class Handshake {
   }
 
   /** With TLS 1.3 the server ends its handshake later. A reset before that would be logged, too. */
-  private static void leave(SSLSocket socket) {
+  static void leave(SSLSocket socket) {
     try {
       socket.shutdownOutput();
       var _ = socket.getInputStream().read();

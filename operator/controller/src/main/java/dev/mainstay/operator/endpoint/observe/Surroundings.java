@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.CertificateDates;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class Surroundings {
   private final Executor threads;
   private final LongSupplier nanos;
   private final Consumer<String> onChange;
-  private final CertificateReader certificates = new CertificateReader();
+  private final CertificateWatch certificates;
   private final AddressProbe addresses = new AddressProbe();
   private final Map<String, Asked> byEndpoint = new HashMap<>();
 
@@ -41,7 +42,12 @@ public final class Surroundings {
    * @param nanos monotonic nanoseconds, because a clock that is set back must not delay a question
    * @param onChange gets the name of a resource about which something new was found
    */
-  public Surroundings(Executor threads, LongSupplier nanos, Consumer<String> onChange) {
+  public Surroundings(
+      Executor threads,
+      LongSupplier nanos,
+      CertificateWatch certificates,
+      Consumer<String> onChange) {
+    this.certificates = certificates;
     this.threads = threads;
     this.nanos = nanos;
     this.onChange = onChange;
@@ -80,15 +86,17 @@ public final class Surroundings {
    * @param uses by virtual IP of {@link Question#unused}
    * @param listening by port of {@link Question#freePorts}, a node on which it is in use; empty
    *     text if it is free
+   * @param dates of all certificates that this replica knows, also from earlier questions
    */
   public record Findings(
       Map<String, Set<IpAddress>> certificates,
       Map<String, Instant> expiries,
       Map<String, Set<IpAddress>> resolved,
       Map<IpAddress, AddressProbe.Use> uses,
-      Map<Integer, String> listening) {
+      Map<Integer, String> listening,
+      CertificateDates dates) {
     public static final Findings NONE =
-        new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+        new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), CertificateDates.NONE);
 
     public Findings {
       certificates = Map.copyOf(certificates);
@@ -96,6 +104,10 @@ public final class Surroundings {
       resolved = Map.copyOf(resolved);
       uses = Map.copyOf(uses);
       listening = Map.copyOf(listening);
+    }
+
+    Findings with(CertificateDates newer) {
+      return new Findings(certificates, expiries, resolved, uses, listening, newer);
     }
   }
 
@@ -118,7 +130,8 @@ public final class Surroundings {
       byEndpoint.put(endpoint, new Asked(question, nanos.getAsLong(), true, last.found()));
       threads.execute(() -> answered(endpoint, question, ask(question)));
     }
-    return last.found();
+    // The findings may be from the last time that this replica led, before a renewal.
+    return last.found().with(certificates.dates(question.apiServers().keySet()));
   }
 
   /**
@@ -163,17 +176,13 @@ public final class Surroundings {
                     .forEach(port -> listening.put(port, node)));
     Map<String, Set<IpAddress>> served = new TreeMap<>();
     Map<String, Instant> expiries = new TreeMap<>();
-    question
-        .apiServers()
+    certificates
+        .read(question.apiServers(), question.apiPort())
         .forEach(
-            (node, address) ->
-                certificates
-                    .read(address, question.apiPort())
-                    .ifPresent(
-                        certificate -> {
-                          served.put(node, certificate.addresses());
-                          expiries.put(node, certificate.expires());
-                        }));
+            (node, seen) -> {
+              served.put(node, seen.addresses());
+              expiries.put(node, seen.certificate().getNotAfter().toInstant());
+            });
     Map<String, Set<IpAddress>> resolved = new TreeMap<>();
     for (String name : question.names()) {
       try {
@@ -186,6 +195,12 @@ public final class Surroundings {
         // the name is left out of the result
       }
     }
-    return new Findings(served, expiries, resolved, uses, listening);
+    return new Findings(
+        served,
+        expiries,
+        resolved,
+        uses,
+        listening,
+        certificates.dates(question.apiServers().keySet()));
   }
 }

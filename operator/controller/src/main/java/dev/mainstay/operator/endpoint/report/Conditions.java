@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.status.ConditionType.AVAILABLE;
 import static dev.mainstay.operator.status.ConditionType.BACKENDS_HEALTHY;
+import static dev.mainstay.operator.status.ConditionType.CERTIFICATES_VALID;
 import static dev.mainstay.operator.status.ConditionType.CERTIFICATE_COVERS_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.CLUSTER_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.COLD_START_SAFE;
@@ -21,6 +22,8 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
@@ -53,6 +56,7 @@ final class Conditions {
           CONFIGURATION_APPLIED,
           COLD_START_SAFE,
           CERTIFICATE_COVERS_ENDPOINT,
+          CERTIFICATES_VALID,
           CLUSTER_USES_ENDPOINT,
           SERVICE_USES_ENDPOINT,
           PAUSED);
@@ -101,6 +105,13 @@ final class Conditions {
               seen.nodes().keySet(),
               seen.surroundings().certificates(),
               seen.cluster().layout()));
+    }
+    CertificateDates dates = seen.surroundings().dates();
+    if (!dates.pending() || !set.knows(CERTIFICATES_VALID)) {
+      put(
+          set,
+          CERTIFICATES_VALID,
+          new CertificateReport(dates, seen.cluster().layout(), seen.now()).line());
     }
     put(
         set,

@@ -90,6 +90,7 @@ final class EventTexts {
         .flatMap(List::stream)
         .filter(c -> !QUIET.contains(c.type()))
         .filter(c -> turned(known.truths().get(c.type()), c.status()))
+        .filter(c -> !warnsDaily(c))
         .map(EventTexts::item)
         .forEach(news::add);
     next.answer()
@@ -107,7 +108,12 @@ final class EventTexts {
     return before != null && !before.equals(now) && (before.equals("True") || now.equals("True"));
   }
 
-  private static Item item(Condition c) {
+  /** Whether the condition gives a Warning each day, and not only when it changes. */
+  static boolean warnsDaily(Condition c) {
+    return c.type().equals(ConditionType.CERTIFICATES_VALID.text()) && c.status().equals("False");
+  }
+
+  static Item item(Condition c) {
     boolean wanted = !c.type().equals(ConditionType.STALLED.text());
     return new Item(
         c.status().equals("True") == wanted || WANTED.contains(c.reason()),

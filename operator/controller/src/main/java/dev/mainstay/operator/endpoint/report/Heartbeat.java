@@ -6,9 +6,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when {@code status.probe.time} is renewed, which shows that a status is current. */
@@ -20,17 +18,11 @@ final class Heartbeat {
 
   private static final Duration OLD = Duration.ofMinutes(3);
 
-  /** Time after which the field is tried again with a CRD that lacked it. */
-  private static final Duration RETRY = Duration.ofMinutes(10);
-
-  private volatile @Nullable Instant refused;
+  private final NewField field = new NewField(".status.probe");
 
   /** What to write now; null while the CRD lacks the field. */
   @Nullable Probe stamp(Instant now) {
-    Instant at = refused;
-    return at != null && Duration.between(at, now).abs().compareTo(RETRY) < 0
-        ? null
-        : new Probe(now.truncatedTo(ChronoUnit.SECONDS).toString());
+    return field.writable(now) ? new Probe(now.truncatedTo(ChronoUnit.SECONDS).toString()) : null;
   }
 
   /** Whether a status has to be written although nothing in it has changed. */
@@ -44,20 +36,9 @@ final class Heartbeat {
     return left.isPositive() ? left : EVERY;
   }
 
-  /**
-   * Whether the API server has refused a status because of this field. Server-side apply refuses
-   * the whole status if an older CRD lacks one field, so the next ones are written without it.
-   */
+  /** Whether the API server has refused a status because of this field. */
   boolean explains(Exception error, Instant now) {
-    boolean unknownField =
-        Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
-            .limit(10)
-            .map(cause -> String.valueOf(cause.getMessage()))
-            .anyMatch(text -> text.contains(".status.probe: field not declared in schema"));
-    if (unknownField) {
-      refused = now;
-    }
-    return unknownField;
+    return field.explains(error, now);
   }
 
   /** Whether the status is too old to say anything about the present. */

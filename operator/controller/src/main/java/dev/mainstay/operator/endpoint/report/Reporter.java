@@ -32,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reporter {
   private static final Duration WHILE_PROBING = Duration.ofSeconds(1);
+  private static final Duration WARN_AGAIN = Duration.ofDays(1);
 
   private final EventRecorder events;
   private final Clock clock;
   private final Provider.OfNode providers;
   private final Heartbeat heartbeat = new Heartbeat();
+  private final NewField certNotAfter = new NewField(".certNotAfter");
 
   public Reporter(EventRecorder events, Clock clock, Provider.OfNode providers) {
     this.providers = providers;
@@ -74,7 +76,9 @@ public final class Reporter {
             new Doubts(
                 memory.spans.time(Span.HOLDER_IN_DOUBT, doubt),
                 memory.spans.time(Span.ONE_SIDED, !seen.holders().oneSided().isEmpty())),
-            failovers(seen, memory, outcome, moves));
+            failovers(seen, memory, outcome, moves),
+            certNotAfter.writable(seen.now()));
+    warnOfCertificates(seen, memory, after);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
         && !heartbeat.due(before, seen.now())) {
@@ -94,10 +98,27 @@ public final class Reporter {
         carrier(seen.endpoint(), after.with(after.conditions(), heartbeat.stamp(seen.now()))));
   }
 
+  /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
+  private void warnOfCertificates(Snapshot seen, Memory memory, ControlPlaneEndpointStatus status) {
+    Condition due =
+        conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
+    Memory.Warning last = memory.certificateWarning;
+    if (due == null || seen.surroundings().dates().pending()) {
+      memory.certificateWarning = null;
+    } else if (last == null
+        || !last.reason().equals(due.reason())
+        || Duration.between(last.at(), seen.now()).abs().compareTo(WARN_AGAIN) >= 0) {
+      memory.certificateWarning = new Memory.Warning(due.reason(), seen.now());
+      EventTexts.Item item = EventTexts.item(due);
+      events.warning(seen.endpoint(), item.reason(), item.text());
+    }
+  }
+
   /** Reports an unexpected error on the resource. The reconcile is tried again. */
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> failed(
       ControlPlaneEndpoint endpoint, Exception error) {
-    if (heartbeat.explains(error, clock.instant())) {
+    if (heartbeat.explains(error, clock.instant())
+        || certNotAfter.explains(error, clock.instant())) {
       return ErrorStatusUpdateControl.noStatusUpdate();
     }
     ControlPlaneEndpointStatus before = status(endpoint);

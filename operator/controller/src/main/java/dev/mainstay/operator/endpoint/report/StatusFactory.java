@@ -17,10 +17,12 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -40,8 +42,13 @@ final class StatusFactory {
 
   private StatusFactory() {}
 
+  /** {@code withDates}: whether the CRD takes {@code nodes[].certNotAfter}. */
   static ControlPlaneEndpointStatus status(
-      Snapshot seen, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
+      Snapshot seen,
+      Outcome outcome,
+      Doubts doubts,
+      @Nullable FailoverStatus failover,
+      boolean withDates) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
     seen.holders().views().forEach(view -> holders.put(view.address(), view));
@@ -69,7 +76,7 @@ final class StatusFactory {
         seen.readyNodes() + "/" + seen.nodes().size(),
         seen.backendsUp() + "/" + seen.backends(),
         addresses,
-        nodes(seen),
+        nodes(seen, withDates ? seen.surroundings().dates() : CertificateDates.NONE),
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
@@ -135,7 +142,7 @@ final class StatusFactory {
         .orElse(seen.now().truncatedTo(ChronoUnit.SECONDS).toString());
   }
 
-  private static List<NodeStatus> nodes(Snapshot seen) {
+  private static List<NodeStatus> nodes(Snapshot seen, CertificateDates dates) {
     List<NodeStatus> result = new ArrayList<>();
     seen.nodeAddresses().entrySet().stream()
         .limit(MAX_NODES)
@@ -154,7 +161,8 @@ final class StatusFactory {
                       report.map(NodeReport::config).map(NodeReport.Config::hash).orElse(null),
                       report.isPresent() || sight == null || sight.seen() == null
                           ? null
-                          : sight.seen().truncatedTo(ChronoUnit.SECONDS).toString()));
+                          : sight.seen().truncatedTo(ChronoUnit.SECONDS).toString(),
+                      dates.notAfter(n.getKey()).map(Instant::toString).orElse(null)));
             });
     return result;
   }

@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record TlsFiles(
     Path folder, String ca, String certificate, String key, String title, String remedy) {
   // Enough for 500 certificates, but not for a core dump.
-  private static final long MAX_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   // Notes of the sidecar. No key of a Secret can have such a name.
   private static final String LAYOUT = "..layout";
@@ -164,16 +165,19 @@ public record TlsFiles(
     }
   }
 
+  /** The certificates of a PEM file, in its order. */
+  public static X509Certificate[] parse(byte[] pem) throws CertificateException {
+    return CertificateFactory.getInstance("X.509")
+        .generateCertificates(new ByteArrayInputStream(pem))
+        .stream()
+        .map(X509Certificate.class::cast)
+        .toArray(X509Certificate[]::new);
+  }
+
   /** Returns at least one certificate. */
   private X509Certificate[] certificates(String name, String pem) throws EtcdCallException {
     try {
-      X509Certificate[] all =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(
-                  new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toArray(X509Certificate[]::new);
+      X509Certificate[] all = parse(pem.getBytes(StandardCharsets.ISO_8859_1));
       if (all.length == 0) {
         throw missing(name + " holds no certificate", null);
       }

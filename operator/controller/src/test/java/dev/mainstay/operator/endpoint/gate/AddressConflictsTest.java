@@ -14,6 +14,7 @@ import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.Verdict;
 import java.util.Arrays;
 import java.util.List;
@@ -220,7 +221,8 @@ class AddressConflictsTest {
   }
 
   private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
-    return new Surroundings.Findings(Map.of(), Map.of(), Map.of(), uses, Map.of());
+    return new Surroundings.Findings(
+        Map.of(), Map.of(), Map.of(), uses, Map.of(), CertificateDates.NONE);
   }
 
   private static String text(Verdict verdict) {

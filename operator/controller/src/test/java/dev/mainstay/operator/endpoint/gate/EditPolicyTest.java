@@ -13,6 +13,7 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Allocation.Instance;
@@ -116,7 +117,8 @@ class EditPolicyTest {
     SnapshotBuilder snapshot =
         snapshot("", served ? BOTH : Set.of(FIRST))
             .surroundings(
-                new Surroundings.Findings(Map.of(), Map.of(), resolved, Map.of(), Map.of()));
+                new Surroundings.Findings(
+                    Map.of(), Map.of(), resolved, Map.of(), Map.of(), CertificateDates.NONE));
     if (user.equals("kubelet")) {
       snapshot.report("cp-1", report(server));
     } else {

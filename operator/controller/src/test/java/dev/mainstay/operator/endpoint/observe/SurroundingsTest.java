@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,7 @@ class SurroundingsTest {
             task.run();
           },
           nanos::get,
+          new CertificateWatch(6443, served -> List.of(), nanos::get),
           endpoint -> {});
 
   /** Only monotonic time counts, so changes of the system clock have no effect. */

@@ -23,6 +23,9 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.status.CertificateDate;
+import dev.mainstay.operator.status.CertificateDate.Kind;
+import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
@@ -219,6 +222,7 @@ final class ObservedCluster {
     List<Candidate> candidates = new ArrayList<>();
     Map<String, String> keepalived = new HashMap<>();
     Map<String, Set<IpAddress>> certificates = new HashMap<>();
+    List<CertificateDate> dates = new ArrayList<>();
     sights.forEach(
         (node, sight) -> {
           String address = "192.0.2.1" + node.charAt(3);
@@ -228,6 +232,8 @@ final class ObservedCluster {
           keepalived.put(node, wanted);
           if (handshakes) {
             certificates.put(node, Set.of(VIP, ip(address)));
+            dates.add(
+                new CertificateDate(Kind.API_SERVER, node, NOW, NOW.plus(Duration.ofDays(365))));
           }
         });
     var instance = new VrrpPlan.Instance(VIP, 51, candidates);
@@ -237,12 +243,19 @@ final class ObservedCluster {
     snapshot
         .answer(VIP, new AddressView(named, downSince == null, NOW, downSince))
         .surroundings(
-            new Surroundings.Findings(certificates, Map.of(), Map.of(), Map.of(), Map.of()));
+            new Surroundings.Findings(
+                certificates,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                new CertificateDates(dates, List.of())));
     return StatusFactory.status(
         snapshot.build(),
         new Outcome(plan, new Rendering(LB, keepalived), step, null),
         new Doubts(doubt, Duration.ZERO),
-        new FailoverStatus(0L, null, null, null));
+        new FailoverStatus(0L, null, null, null),
+        true);
   }
 
   static Map<String, String> truths(ControlPlaneEndpointStatus status) {

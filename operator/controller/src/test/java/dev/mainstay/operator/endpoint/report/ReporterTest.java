@@ -16,17 +16,23 @@ import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
+import dev.mainstay.operator.endpoint.observe.Surroundings.Findings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.status.CertificateDate;
+import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReporterTest {
   private static final Instant NOW = SnapshotBuilder.NOW;
 
+  private final List<String> warnings = new ArrayList<>();
   private final Reporter reporter = reporter();
 
   /** Both endpoints have their own keepalived on node cp-1. */
@@ -146,6 +153,69 @@ class ReporterTest {
         .contains("Paused " + reason, "Ready ReconcileFailed");
   }
 
+  @Test
+  void certificateGivesOneWarningADayAndOneWhenItExpires() {
+    // Given
+    var memory = new Memory("uid", () -> 0);
+    List<String> told = new ArrayList<>();
+    ControlPlaneEndpointStatus status = null;
+
+    // When
+    for (int hoursLeft : List.of(2161, 2160, 2159, 2137, 2136, 1, -1, -2)) {
+      status = withCertificate(status, memory, NOW.minus(Duration.ofHours(hoursLeft)));
+      warnings.forEach(reason -> told.add(hoursLeft + " " + reason));
+      warnings.clear();
+    }
+
+    // Then
+    assertThat(told)
+        .containsExactly(
+            "2160 CertificateExpiring",
+            "2136 CertificateExpiring",
+            "1 CertificateExpiring",
+            "-1 CertificateExpired");
+  }
+
+  @Test
+  void releasedDefinitionGetsTheConditionWithoutTheNodesDates() {
+    // Given
+    var memory = new Memory("uid", () -> 0);
+    var refusal =
+        new IllegalStateException(
+            ".status.nodes[name=\"cp-1\"].certNotAfter: field not declared in schema");
+    var afterRefusal = reporter.failed(snapshot(null).endpoint(), refusal);
+
+    // When
+    ControlPlaneEndpointStatus written = withCertificate(null, memory, NOW);
+    ControlPlaneEndpointStatus later = withCertificate(written, memory, NOW.plusSeconds(600));
+
+    // Then
+    assertThat(afterRefusal.getResource()).isEmpty();
+    assertThat(written.probe()).isNotNull();
+    assertThat(written.conditions())
+        .hasSizeLessThanOrEqualTo(16)
+        .anyMatch(c -> c.reason().equals("CertificateExpiring"));
+    assertThat(written.nodes().getFirst().certNotAfter()).isNull();
+    assertThat(later.nodes().getFirst().certNotAfter()).isEqualTo(NOW.toString());
+  }
+
+  /** The status for a certificate of one year that ends at {@link #NOW}. */
+  private ControlPlaneEndpointStatus withCertificate(
+      ControlPlaneEndpointStatus before, Memory memory, Instant time) {
+    var date =
+        new CertificateDate(
+            CertificateDate.Kind.API_SERVER, "cp-1", NOW.minus(Duration.ofDays(365)), NOW);
+    var dates = new CertificateDates(List.of(date), List.of());
+    Snapshot seen =
+        new SnapshotBuilder(Specs.with(""))
+            .node("cp-1", ip("192.0.2.11"), false)
+            .status(before)
+            .at(time)
+            .surroundings(new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), dates))
+            .build();
+    return status(reporter.report(seen, memory, outcome(seen, new Step.Done())));
+  }
+
   /** The status that {@link #report} would write again, with this time. */
   private ControlPlaneEndpointStatus statusOf(String time) {
     ControlPlaneEndpointStatus first = status(report(null));
@@ -170,16 +240,20 @@ class ReporterTest {
     return new Outcome(plan, new Rendering("", Map.of()), step, null);
   }
 
-  private static final class Silent implements EventRecorder {
+  private final class Warnings implements EventRecorder {
     @Override
     public void normal(HasMetadata on, Reason reason, String message) {}
 
     @Override
-    public void warning(HasMetadata on, Reason reason, String message) {}
+    public void warning(HasMetadata on, Reason reason, String message) {
+      warnings.add(reason.text());
+    }
   }
 
-  private static Reporter reporter() {
+  private Reporter reporter() {
     return new Reporter(
-        new Silent(), Clock.fixed(NOW, ZoneOffset.UTC), (spec, config) -> new KeepalivedProvider());
+        new Warnings(),
+        Clock.fixed(NOW, ZoneOffset.UTC),
+        (spec, config) -> new KeepalivedProvider());
   }
 }

@@ -79,8 +79,10 @@ class StatusFactoryTest {
 
     // Then
     assertThat(truths(newLeader.status()))
+        .containsEntry("CertificatesValid", "Unknown NotObserved")
         .containsEntry("CertificateCoversEndpoint", "Unknown NotObserved");
     assertThat(truths(newLeader.after(before)))
+        .containsEntry("CertificatesValid", "True Valid")
         .containsEntry("CertificateCoversEndpoint", "True CertificateCovers");
   }
 

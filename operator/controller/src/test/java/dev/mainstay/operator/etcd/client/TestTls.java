@@ -37,12 +37,20 @@ public final class TestTls {
 
   /** For a server on 127.0.0.1 to 127.0.0.9. It can demand a client certificate of the CA. */
   public static SSLContext server() throws IOException, GeneralSecurityException {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    show(tls, "server");
+    return tls;
+  }
+
+  /** Gives a server the certificate of this name, also while it runs. */
+  public static void show(SSLContext tls, String name)
+      throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    try (var certificate = Files.newInputStream(SOURCE.resolve("server.crt"))) {
+    try (var certificate = Files.newInputStream(SOURCE.resolve(name + ".crt"))) {
       store.setKeyEntry(
           "server",
-          PemKeys.parse(Files.readString(SOURCE.resolve("server.key"))),
+          PemKeys.parse(Files.readString(SOURCE.resolve(name + ".key"))),
           new char[0],
           new Certificate[] {
             CertificateFactory.getInstance("X.509").generateCertificate(certificate)
@@ -50,9 +58,7 @@ public final class TestTls {
     }
     var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, new char[0]);
-    SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(keys.getKeyManagers(), ca().getTrustManagers(), null);
-    return tls;
   }
 
   private static TrustManagerFactory ca() throws IOException, GeneralSecurityException {

@@ -1,0 +1,129 @@
+package dev.mainstay.operator.status;
+
+import dev.mainstay.operator.status.CertificateDate.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says which certificates expire and what to do, for the condition, Events and pages. Pure. */
+public record CertificateReport(CertificateDates read, Layout layout, Instant now) {
+  /** Leaves room for the remedy in an Event, which has 1 024 characters. */
+  private static final int NAMED = 6;
+
+  /** The condition CertificatesValid of an endpoint. No text changes from day to day. */
+  public Line line() {
+    List<CertificateDate> due = byExpiry().stream().filter(date -> date.due(now)).toList();
+    if (!due.isEmpty()) {
+      String more = due.size() > NAMED ? "The status page lists more. " : "";
+      return new Line(
+          Truth.FALSE,
+          reason(due),
+          due.stream().limit(NAMED).map(this::expiry).collect(Collectors.joining())
+              + more
+              + due.stream().map(this::remedy).distinct().collect(Collectors.joining())
+              + "See docs/certificates.md. "
+              + notChecked());
+    }
+    if (!read.anyServed()) {
+      return Line.unknown("No API server shows its certificate. " + notChecked());
+    }
+    return new Line(
+        Truth.TRUE,
+        EndpointReason.CERTIFICATES_VALID,
+        "No certificate expires before %s among these: %s. %s"
+            .formatted(
+                byExpiry().getFirst().notAfter(),
+                read.dates().stream().map(this::title).collect(Collectors.joining(", ")),
+                notChecked()));
+  }
+
+  /** For the top of a page; empty while nothing has to be renewed. */
+  public Optional<String> warning() {
+    Line line = line();
+    boolean expired = line.reason() == EndpointReason.CERTIFICATE_EXPIRED;
+    String headline =
+        expired
+            ? "CERTIFICATES HAVE EXPIRED, so new connections that need them fail. "
+            : "CERTIFICATES EXPIRE SOON. ";
+    return line.truth() == Truth.FALSE ? Optional.of(headline + line.message()) : Optional.empty();
+  }
+
+  /** All dates, for a terminal. */
+  public String table() {
+    if (read.equals(CertificateDates.NONE)) {
+      return "This replica has not read any certificate yet.\n";
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("CERTIFICATE", "VALID UNTIL", ""));
+    for (CertificateDate date : read.dates()) {
+      String state = date.expired(now) ? "EXPIRED" : date.due(now) ? "EXPIRES SOON" : "";
+      rows.add(List.of(title(date), date.notAfter().toString(), state));
+    }
+    return TextTable.of(rows) + notChecked() + "\n";
+  }
+
+  private List<CertificateDate> byExpiry() {
+    return read.dates().stream().sorted(Comparator.comparing(CertificateDate::notAfter)).toList();
+  }
+
+  /** A CA has a reason of its own, so that its year of warnings hides nothing more urgent. */
+  private EndpointReason reason(List<CertificateDate> due) {
+    if (due.getFirst().expired(now)) {
+      return EndpointReason.CERTIFICATE_EXPIRED;
+    }
+    return due.stream().allMatch(date -> date.kind().authority())
+        ? EndpointReason.AUTHORITY_EXPIRING
+        : EndpointReason.CERTIFICATE_EXPIRING;
+  }
+
+  private String title(CertificateDate date) {
+    return date.kind().title(date.place()) + (read.remembered(date) ? " (as last seen)" : "");
+  }
+
+  private String expiry(CertificateDate date) {
+    return "The %s %s at %s. "
+        .formatted(title(date), date.expired(now) ? "expired" : "expires", date.notAfter());
+  }
+
+  private String remedy(CertificateDate date) {
+    if (date.kind().authority()) {
+      return "Replace the CA; a renewal of the certificates does not extend it. ";
+    }
+    if (date.kind() == Kind.ETCD_CLIENT_IN_SECRET) {
+      return "Put a new certificate into the Secret. ";
+    }
+    String step =
+        switch (layout) {
+          case KUBEADM -> "run kubeadm certs renew all, and restart the control plane's pods";
+          case K3S -> "run systemctl restart k3s";
+          case RKE2 -> "run systemctl restart rke2-server";
+          case OTHER ->
+              "renew the certificates (with kubeadm: kubeadm certs renew all), and restart the"
+                  + " control plane";
+        };
+    return "On one control-plane node after the other, " + step + ". ";
+  }
+
+  private String notChecked() {
+    String silent =
+        read.silent().isEmpty()
+            ? ""
+            : "the %s (no answer); "
+                .formatted(Kind.API_SERVER.title(String.join(", ", read.silent())));
+    String command =
+        switch (layout) {
+          case KUBEADM -> "kubeadm certs check-expiration";
+          case K3S -> "k3s certificate check";
+          case RKE2 -> "rke2 certificate check";
+          case OTHER -> "your distribution's check (with kubeadm: kubeadm certs check-expiration)";
+        };
+    return ("Not checked: %sthe client certificates of API servers, controller managers, schedulers,"
+            + " kubelets and administrators, the front proxy's, the files of other nodes,"
+            + " and those of etcd's members (see the EtcdTopology for the served ones)."
+            + " Run %s on each control-plane node.")
+        .formatted(silent, command);
+  }
+}
