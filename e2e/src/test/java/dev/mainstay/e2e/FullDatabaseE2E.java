@@ -1,6 +1,8 @@
 package dev.mainstay.e2e;
 
 import static dev.mainstay.e2e.SharedCluster.LONG;
+import static dev.mainstay.e2e.SmallDatabase.LOOK;
+import static dev.mainstay.e2e.SmallDatabase.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,11 +11,9 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +25,7 @@ import org.junit.jupiter.api.Test;
 class FullDatabaseE2E {
   private static final String NAME = "full";
   private static final long QUOTA = 32L << 20;
-  private static final Duration SOON = Duration.ofMinutes(2);
-  private static final Duration LOOK = Duration.ofSeconds(1);
   private static final String STEPS = "/etcd/spacePlan/steps";
-
-  /** A step of the text page: the word after "On", and the command in the next line. */
-  private static final Pattern STEP = Pattern.compile("(?m)^ ?\\d+\\. On ([^ ,]+).*\\n {4}(.+)$");
 
   /** Each change stores the whole object again. */
   private static final String REWRITE = "kubectl annotate --overwrite configmap filler n=$RANDOM$i";
@@ -38,14 +33,16 @@ class FullDatabaseE2E {
   private Mainstay mainstay;
   private KubeadmCluster cluster;
   private LabNode first;
+  private SmallDatabase database;
 
   @BeforeEach
   void startWithSmallQuota() {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(NAME).start();
+    database = new SmallDatabase(cluster);
     first = cluster.nodes().getFirst();
     cluster.nodes().parallelStream().forEach(this::prepare);
-    Waiting.until("the API takes writes", SOON, LOOK, () -> takesWrite("before"));
+    Waiting.until("the API takes writes", SOON, LOOK, () -> database.takesWrite("before"));
     mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
@@ -62,7 +59,7 @@ class FullDatabaseE2E {
     fillUntilWarning();
     fillUntilAlarm();
     JsonNode steps = awaitPlan(first);
-    restartReplica(first);
+    database.restartReplica(first);
     cluster.nodes().forEach(node -> assertPageHas(node, steps));
     awaitOldAnswerOnResource();
     assertReadsAndDeletesWork();
@@ -70,19 +67,19 @@ class FullDatabaseE2E {
     // When
     String page = mainstay.replicas().page(first, "/");
     System.out.println(page);
-    List<MatchResult> printed = STEP.matcher(page).results().toList();
+    List<MatchResult> printed = SmallDatabase.STEP.matcher(page).results().toList();
     assertThat(printed).as(page).hasSize(6);
     String output = "";
     for (MatchResult step : printed) {
       LabNode node = step.group(1).equals("any") ? first : cluster.node(step.group(1));
-      output = run(node, "sh", step.group(2));
+      output = database.run(node, "sh", step.group(2));
       System.out.println(node.name() + ": " + output);
       assertThat(awaitPlan(first)).as("after " + step.group()).isEqualTo(steps);
     }
 
     // Then
     assertThat(output).as("alarms after the last step").isEmpty();
-    assertThat(takesWrite("after")).isTrue();
+    assertThat(database.takesWrite("after")).isTrue();
     mainstay.awaitEtcd(
         "Ready after ReadOnly",
         LONG,
@@ -93,26 +90,12 @@ class FullDatabaseE2E {
   }
 
   private void prepare(LabNode node) {
-    run(
-        node,
-        "bash",
-        """
-        set -e
-        rm "$(command -v etcdctl)" "$(command -v etcdutl)"
-        cd /etc/kubernetes
-        sed 's/^\\( *\\)- etcd$/&\\n\\1- --quota-backend-bytes=%d/' manifests/etcd.yaml >etcd.new
-        mv etcd.new manifests/etcd.yaml
-        """
-            .formatted(QUOTA));
-    Waiting.until(
-        "etcd on " + node.name() + " has the small quota",
-        SOON,
-        LOOK,
-        () -> !cluster.faults().processes(node, "^etcd --quota-backend-bytes").isEmpty());
+    database.run(node, "sh", "rm $(command -v etcdctl) $(command -v etcdutl)");
+    database.setQuota(node, QUOTA, "");
   }
 
   private void fillUntilWarning() {
-    run(
+    database.run(
         first,
         "bash",
         """
@@ -151,10 +134,6 @@ class FullDatabaseE2E {
         .at(STEPS);
   }
 
-  private void restartReplica(LabNode node) {
-    run(node, "sh", "crictl stop $(crictl ps -q --name '^operator$')");
-  }
-
   private void assertPageHas(LabNode node, JsonNode steps) {
     JsonNode page =
         mainstay
@@ -166,7 +145,7 @@ class FullDatabaseE2E {
                 p -> p.at("/etcd/status/state").asText().equals("ReadOnly"));
     assertThat(page.at(STEPS)).as(node.name()).isEqualTo(steps);
     assertThat(page.at("/etcd/status/disruption/nodes").toString()).as(node.name()).isEqualTo("[]");
-    assertThat(run(node, "sh", "curl -sf -H 'Accept: text/html' 127.0.0.1:9430"))
+    assertThat(database.run(node, "sh", "curl -sf -H 'Accept: text/html' 127.0.0.1:9430"))
         .contains("<ol class=\"steps\">", "alarm disarm</pre>");
   }
 
@@ -180,20 +159,11 @@ class FullDatabaseE2E {
 
   /** What docs/etcd-repairs.md says about the time of the alarm. */
   private void assertReadsAndDeletesWork() {
-    assertThat(takesWrite("during")).isFalse();
+    assertThat(database.takesWrite("during")).isFalse();
     String kubectl = "kubectl --server https://" + mainstay.virtualIp() + ":" + Mainstay.PORT;
-    run(first, "sh", kubectl + " get --raw /readyz");
-    run(first, "sh", kubectl + " -n kube-system exec etcd-" + first.name() + " -- etcdctl version");
-    run(first, "sh", kubectl + " delete configmap before");
-  }
-
-  private boolean takesWrite(String name) {
-    String write =
-        "kubectl create configmap " + name + " --dry-run=client -o json | kubectl apply -f -";
-    return cluster.exec(first, "sh", "-c", write).exitCode() == 0;
-  }
-
-  private String run(LabNode node, String shell, String command) {
-    return cluster.exec(node, SOON, shell, "-c", command).orThrow(node.name() + ": " + command);
+    database.run(first, "sh", kubectl + " get --raw /readyz");
+    database.run(
+        first, "sh", kubectl + " -n kube-system exec etcd-" + first.name() + " -- etcdctl version");
+    database.run(first, "sh", kubectl + " delete configmap before");
   }
 }

@@ -17,7 +17,8 @@ public final class Etcdctl {
     return cluster.exec(node, LIMIT, commandLine(command).toArray(String[]::new));
   }
 
-  static List<String> commandLine(String... command) {
+  /** The words of such a command, for a script on a node. */
+  public static List<String> commandLine(String... command) {
     return Stream.concat(
             Stream.of(
                 "etcdctl",

@@ -162,7 +162,7 @@ public final class EtcdMemory {
   }
 
   /** The content reaches the disk before the name does, so a power loss leaves a whole file. */
-  private static void replace(Path target, byte[] content) throws IOException {
+  static void replace(Path target, byte[] content) throws IOException {
     Path fresh = target.resolveSibling(target.getFileName() + ".new");
     Files.createDirectories(target.getParent());
     Files.write(fresh, content, CREATE, TRUNCATE_EXISTING, SYNC);

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param backup as the leader has last written it; null without backups
  * @param guard as the leader has last written it; null without the drain guard
  * @param repairs as they were last written; null unless the mode is Repair
+ * @param replicas addresses of the control-plane nodes, where the operator runs, by name; empty
+ *     unless the mode is Repair
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdWatch(
@@ -55,13 +58,16 @@ public record EtcdWatch(
     List<String> cordoned,
     @Nullable BackupStatus backup,
     @Nullable GuardStatus guard,
-    @Nullable RepairStatus repairs) {
+    @Nullable RepairStatus repairs,
+    Map<String, String> replicas) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
 
   public EtcdWatch {
     cordoned = List.copyOf(cordoned);
+    // Missing in the file of an older version.
+    replicas = replicas == null ? Map.of() : Map.copyOf(replicas);
   }
 
   /** What to watch for a resource. {@code nodes}: all nodes of the cluster. */
@@ -109,7 +115,14 @@ public record EtcdWatch(
         selected.stream().filter(Node::cordoned).map(Node::name).toList(),
         topology.getStatus() == null ? null : topology.getStatus().backup(),
         guard,
-        repairs);
+        repairs,
+        repairs == null
+            ? Map.of()
+            : addresses(nodes.stream().filter(selector.or(node -> node.matches(Map.of())))));
+  }
+
+  private static Map<String, String> addresses(Stream<Node> nodes) {
+    return facts(nodes).stream().collect(Collectors.toMap(NodeFact::name, NodeFact::address));
   }
 
   static RepairStatus repairStatus(EtcdTopology topology) {

@@ -2,19 +2,13 @@ package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
-import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
-import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.RefusingMembers;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.etcd.report.PageReporter;
 import dev.mainstay.operator.etcd.report.StatusFactory;
-import dev.mainstay.operator.status.AddressSurvival;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,10 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -41,44 +32,13 @@ public final class EtcdWatches implements EtcdSource, RepairedEtcd, AutoCloseabl
   private volatile Map<String, WatchedEtcd> running = Map.of();
   private volatile Map<String, String> duplicates = Map.of();
 
-  /**
-   * Creates an instance that watches nothing yet.
-   *
-   * @param clients opens the client for a watch; it is closed here
-   * @param detour reads the metrics of members that have none on the client port
-   * @param apiReachable whether an API server can be reached now; it must not block
-   * @param nanos a monotonic counter in nanoseconds
-   * @param addresses tells whether the virtual IPs survive the loss of a node
-   * @param pagePort port of the operator's page on each node
-   */
-  public EtcdWatches(
-      Function<EtcdWatch, EtcdClient> clients,
-      MetricsDetour detour,
-      BooleanSupplier apiReachable,
-      Clock clock,
-      LongSupplier nanos,
-      Duration staleAfter,
-      String observer,
-      MeterRegistry registry,
-      AddressSurvival addresses,
-      EtcdMemory memory,
-      int pagePort) {
-    this.with =
-        new WatchDependencies(
-            clients,
-            detour,
-            apiReachable,
-            clock,
-            nanos,
-            staleAfter,
-            observer,
-            registry,
-            addresses,
-            memory,
-            pagePort,
-            new RepairJournal(registry));
-    this.exclusions = new Exclusions(nanos);
-    this.unwatched = new StatusFactory(clock, nanos, staleAfter, addresses, observer);
+  /** Creates an instance that watches nothing yet. */
+  public EtcdWatches(WatchDependencies with) {
+    this.with = with;
+    this.exclusions = new Exclusions(with.nanos());
+    this.unwatched =
+        new StatusFactory(
+            with.clock(), with.nanos(), with.staleAfter(), with.addresses(), with.observer());
     this.noTopology = new PageReporter(Optional::empty, unwatched, view -> Optional.empty());
   }
 

@@ -11,8 +11,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** What all watched clusters of a replica share. {@link EtcdWatches} describes the parts. */
-record WatchDependencies(
+/**
+ * What all watched clusters of a replica share.
+ *
+ * @param clients opens a client for a watch; the caller closes it
+ * @param detour reads the metrics of members that have none on the client port
+ * @param apiReachable whether an API server can be reached now; it must not block
+ * @param nanos a monotonic counter in nanoseconds
+ * @param addresses tells whether the virtual IPs survive the loss of a node
+ * @param pagePort port of the operator's page on each node
+ * @param maintenance whether the chart allows changes of etcd
+ */
+public record WatchDependencies(
     Function<EtcdWatch, EtcdClient> clients,
     MetricsDetour detour,
     BooleanSupplier apiReachable,
@@ -24,4 +34,6 @@ record WatchDependencies(
     AddressSurvival addresses,
     EtcdMemory memory,
     int pagePort,
-    RepairJournal journal) {}
+    RepairJournal journal,
+    CureNotes cures,
+    boolean maintenance) {}

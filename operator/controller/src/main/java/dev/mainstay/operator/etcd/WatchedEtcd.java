@@ -13,6 +13,7 @@ import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.report.BackupMetrics;
@@ -41,6 +42,7 @@ final class WatchedEtcd {
   private final EtcdClient client;
   private final EtcdProber prober;
   private final StatusFactory factory;
+  private final CureRunner cure;
   private final PageReporter reporter;
   private final MeterRegistry metrics;
   private volatile EtcdWatch watch;
@@ -64,12 +66,17 @@ final class WatchedEtcd {
             with.addresses(),
             with.observer(),
             this::advise);
+    cure = new CureRunner(this::watch, own -> CureCalls.of(own, prober), with);
     reporter =
-        new PageReporter(prober::latest, factory, view -> SpacePlanner.plan(targets(), view));
+        new PageReporter(
+            prober::latest,
+            factory,
+            view -> SpacePlanner.plan(targets(), view).map(plan -> plan.withNote(cure.progress())));
     factory.disruptions().recorded(first.guard());
     prober.listen(factory::observed);
     prober.listen(seen -> actions = ActionMemory.next(actions, situation(seen, seen.time())));
     prober.listen(this::remember);
+    prober.listen(seen -> cure.observed(seen.view().latest().alarmed(Alarm.Kind.NOSPACE)));
   }
 
   void start(Consumer<EtcdObservation> listener) {
@@ -184,6 +191,7 @@ final class WatchedEtcd {
   }
 
   void close() {
+    cure.close();
     prober.close();
     client.close();
     metrics.clear();

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
@@ -109,13 +110,18 @@ public final class Main {
       return;
     }
     try (Session open =
-        new Session(
-            client.get(),
-            settings,
-            probes.threads,
-            probes.targets,
-            probes::watchTargets,
-            leader::start)) {
+            new Session(
+                client.get(),
+                settings,
+                probes.threads,
+                probes.targets,
+                probes::watchTargets,
+                leader::start);
+        var _ =
+            new JournalWriter(
+                probes.etcd.journal(),
+                client.get(),
+                new KubeEventRecorder(client.get(), settings.pod(), probes.clock))) {
       session = open;
       if (probes.pools.isPresent()) {
         probes.knownPools.watch(client.get());

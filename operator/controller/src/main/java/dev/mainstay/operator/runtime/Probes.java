@@ -10,12 +10,15 @@ import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
+import dev.mainstay.operator.etcd.CureNotes;
 import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.WatchDependencies;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
+import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.PoolDependencies;
@@ -57,6 +60,7 @@ final class Probes implements AutoCloseable {
   final Surroundings surroundings;
   private final CertificateWatch certificates;
   final MetricsPort etcdMetrics;
+  final CureNotes cures;
   final EtcdWatches etcd;
   final Supplier<String> recoveryFileProblem;
   final RecoveryFileProblems recoveryFiles;
@@ -104,19 +108,30 @@ final class Probes implements AutoCloseable {
                         at -> fetcher.text(at, settings.httpPort(), RecoveryFileProblems.PATH)),
             threads,
             nanos);
+    cures =
+        new CureNotes(
+            settings.stateDir(),
+            json,
+            address ->
+                IpAddress.parse(address)
+                    .flatMap(at -> fetcher.text(at, settings.httpPort(), CureNotes.PATH)));
     etcd =
         new EtcdWatches(
-            watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
-            etcdMetrics,
-            apiReachable,
-            clock,
-            nanos,
-            STALE_AFTER,
-            settings.node(),
-            registry,
-            new FaultTolerance(observer, clock),
-            memory,
-            settings.httpPort());
+            new WatchDependencies(
+                watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
+                etcdMetrics,
+                apiReachable,
+                clock,
+                nanos,
+                STALE_AFTER,
+                settings.node(),
+                registry,
+                new FaultTolerance(observer, clock),
+                memory,
+                settings.httpPort(),
+                new RepairJournal(registry),
+                cures,
+                settings.maintenance()));
     var agents = new Agents(() -> targets.token().token(), threads, nanos);
     knownPools = new KnownPools(agents);
     pools =

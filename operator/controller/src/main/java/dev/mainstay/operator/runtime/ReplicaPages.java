@@ -1,6 +1,7 @@
 package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
+import dev.mainstay.operator.etcd.CureNotes;
 import dev.mainstay.operator.etcd.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
@@ -58,6 +59,7 @@ record ReplicaPages(
         .text(MetricsPort.PATH, probes.etcdMetrics::excerpt)
         .text(RecoveryFileProblems.PATH, probes.recoveryFileProblem)
         .text(RestoreScript.PAGE, RestoreScript::text)
+        .json(CureNotes.PATH, probes.cures::page)
         .json("/observations", reports::observations)
         .report(
             "/status",

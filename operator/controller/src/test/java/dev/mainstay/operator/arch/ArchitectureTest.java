@@ -37,6 +37,7 @@ class ArchitectureTest {
     "..operator.etcd.report..",
     "..operator.etcd.actions..",
     "..operator.etcd.backup..",
+    "..operator.etcd.cure..",
     "..operator.etcd.drain..",
     "..operator.etcd.recovery..",
     "..operator.pool.plan..",

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.etcd;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
+import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
@@ -19,10 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Objects of the package etcd, with the usual values for all that a test does not name. */
 public final class EtcdSamples {
+  static final ObjectMapper JSON = new ObjectMapper().registerModule(new JavaTimeModule());
+
   private EtcdSamples() {}
 
   /** A voter that has started, on the usual ports. */
@@ -96,23 +101,31 @@ public final class EtcdSamples {
         List.of(),
         null,
         null,
-        null);
+        null,
+        Map.of());
   }
 
-  /** Those of a replica on cp-1, which reaches an API server and writes no files. */
+  /**
+   * Those of a replica on cp-1, which reaches an API server and writes no files but those of a
+   * cure.
+   */
   public static EtcdWatches watches(
       Function<EtcdWatch, EtcdClient> clients, MeterRegistry registry, Path folder) {
     return new EtcdWatches(
-        clients,
-        MetricsDetour.NONE,
-        () -> true,
-        Clock.systemUTC(),
-        System::nanoTime,
-        Duration.ofMinutes(3),
-        "cp-1",
-        registry,
-        AddressSurvival.NO_ADDRESS,
-        new EtcdMemory(folder, new ObjectMapper(), save -> {}),
-        9430);
+        new WatchDependencies(
+            clients,
+            MetricsDetour.NONE,
+            () -> true,
+            Clock.systemUTC(),
+            System::nanoTime,
+            Duration.ofMinutes(3),
+            "cp-1",
+            registry,
+            AddressSurvival.NO_ADDRESS,
+            new EtcdMemory(folder, JSON, save -> {}),
+            9430,
+            new RepairJournal(registry),
+            new CureNotes(folder, JSON, _ -> Optional.empty()),
+            true));
   }
 }

@@ -29,7 +29,7 @@ public record Alarm(Kind kind, long memberId) {
    * Finds the alarms in the errors of several members. Each alarm is returned once, in a stable
    * order.
    */
-  static List<Alarm> of(Collection<String> errors) {
+  public static List<Alarm> of(Collection<String> errors) {
     return errors.stream()
         .flatMap(Alarm::parse)
         .distinct()

@@ -13,6 +13,9 @@ public record Storage(Space space, boolean high, boolean critical, boolean fragm
   public static final int CRITICAL_PERCENT = 85;
   public static final int FRAGMENTED_PERCENT = 45;
 
+  /** With a file of this size, the alarm NOSPACE would soon return, so it is not disarmed. */
+  public static final int FULL_PERCENT = 80;
+
   /** With less free space, a defragmentation is not worth the interruption. */
   public static final long FRAGMENTED_MIB = 100;
 

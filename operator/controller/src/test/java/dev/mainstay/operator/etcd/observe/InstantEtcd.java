@@ -26,17 +26,17 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Members that answer at once, without a network. */
-class InstantEtcd implements EtcdClient {
+public class InstantEtcd implements EtcdClient {
   final AtomicInteger pages = new AtomicInteger();
   volatile boolean servesMetrics = true;
   volatile boolean hangs;
   private final int members;
 
-  InstantEtcd(int members) {
+  protected InstantEtcd(int members) {
     this.members = members;
   }
 
-  URI url(long i) {
+  public URI url(long i) {
     return URI.create("https://192.0.2." + i + ":2379");
   }
 
@@ -46,7 +46,7 @@ class InstantEtcd implements EtcdClient {
         .toList();
   }
 
-  private static long id(URI url) {
+  protected static long id(URI url) {
     return Long.parseLong(url.getHost().substring("192.0.2.".length()));
   }
 
@@ -125,22 +125,22 @@ class InstantEtcd implements EtcdClient {
   }
 
   @Override
-  public void compact(URI url, long revision, Duration timeout) {
+  public void compact(URI url, long revision, Duration timeout) throws EtcdCallException {
     throw changed();
   }
 
   @Override
-  public void defragment(URI url, Duration timeout) {
+  public void defragment(URI url, Duration timeout) throws EtcdCallException {
     throw changed();
   }
 
   @Override
-  public void disarmNoSpace(URI url, long memberId, Duration timeout) {
+  public void disarmNoSpace(URI url, long memberId, Duration timeout) throws EtcdCallException {
     throw changed();
   }
 
   @Override
-  public long revision(URI url, Duration timeout) {
+  public long revision(URI url, Duration timeout) throws EtcdCallException {
     return 1;
   }
 

@@ -1,0 +1,56 @@
+package dev.mainstay.e2e;
+
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Waiting;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/** A stacked etcd with a quota that a test can reach. */
+record SmallDatabase(KubeadmCluster cluster) {
+  static final Duration SOON = Duration.ofMinutes(2);
+  static final Duration LOOK = Duration.ofSeconds(1);
+
+  /** A step of the text page: the word after "On", and the command in the next line. */
+  static final Pattern STEP = Pattern.compile("(?m)^ ?\\d+\\. On ([^ ,]+).*\\n {4}(.+)$");
+
+  /** Restarts the member. The script {@code meanwhile} runs while it is down. */
+  void setQuota(LabNode node, long bytes, String meanwhile) {
+    run(node, "sh", "cd /etc/kubernetes && mv manifests/etcd.yaml .");
+    Waiting.until(
+        "etcd on " + node.name() + " has stopped",
+        SOON,
+        LOOK,
+        () -> cluster.faults().processes(node, "^etcd ").isEmpty());
+    run(
+        node,
+        "bash",
+        """
+        set -e
+        %s
+        cd /etc/kubernetes
+        sed -i 's/^\\( *\\)- etcd$/&\\n\\1- --quota-backend-bytes=%d/' etcd.yaml
+        mv etcd.yaml manifests
+        """
+            .formatted(meanwhile, bytes));
+    Waiting.until(
+        "etcd on " + node.name() + " has the small quota",
+        SOON,
+        LOOK,
+        () -> !cluster.faults().processes(node, "^etcd --quota-backend-bytes").isEmpty());
+  }
+
+  void restartReplica(LabNode node) {
+    run(node, "sh", "crictl stop $(crictl ps -q --name '^operator$')");
+  }
+
+  boolean takesWrite(String name) {
+    String write =
+        "kubectl create configmap " + name + " --dry-run=client -o json | kubectl apply -f -";
+    return cluster.exec(cluster.nodes().getFirst(), "sh", "-c", write).exitCode() == 0;
+  }
+
+  String run(LabNode node, String shell, String command) {
+    return cluster.exec(node, SOON, shell, "-c", command).orThrow(node.name() + ": " + command);
+  }
+}

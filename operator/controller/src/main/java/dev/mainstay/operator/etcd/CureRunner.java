@@ -1,0 +1,220 @@
+package dev.mainstay.operator.etcd;
+
+import dev.mainstay.api.v1alpha1.RepairStatus;
+import dev.mainstay.operator.etcd.actions.Attempts;
+import dev.mainstay.operator.etcd.client.EtcdCallException;
+import dev.mainstay.operator.etcd.client.EtcdClient;
+import dev.mainstay.operator.etcd.cure.Cure;
+import dev.mainstay.operator.etcd.cure.Cure.Call;
+import dev.mainstay.operator.etcd.cure.Cure.Phase;
+import dev.mainstay.operator.etcd.cure.CureFacts;
+import dev.mainstay.operator.etcd.cure.CureFacts.Reading;
+import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
+import dev.mainstay.operator.etcd.cure.CurePlanner;
+import dev.mainstay.operator.etcd.cure.CureStep;
+import dev.mainstay.operator.etcd.quorum.Alarm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the steps of {@link CurePlanner} for one resource. It runs in every replica and
+ * outside the reconcilers, because no Lease can be renewed while the database is full. It has a
+ * thread and connections only during the alarm.
+ */
+final class CureRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(CureRunner.class);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /**
+   * After a restart, the resource is known from the disk, and may have changed since. The wait for
+   * the API has a limit, because an API server may be unable to start during the alarm.
+   */
+  private static final Duration FIRST_SESSION = Duration.ofSeconds(30);
+
+  private final String topology;
+  private final Supplier<EtcdWatch> watch;
+  private final Function<EtcdClient, CureCalls> calls;
+  private final WatchDependencies with;
+  private final CurePeers peers;
+  private final long created;
+  private boolean apiSeen;
+  private @Nullable Long queuedSince;
+  private @Nullable Thread thread;
+  private volatile boolean alarmed;
+  private volatile boolean closed;
+  private volatile String progress = "";
+
+  CureRunner(
+      Supplier<EtcdWatch> watch, Function<EtcdClient, CureCalls> calls, WatchDependencies with) {
+    this.topology = watch.get().topology();
+    this.watch = watch;
+    this.calls = calls;
+    this.with = with;
+    peers = new CurePeers(with.cures(), with.nanos());
+    created = with.nanos().getAsLong();
+    // The journal of an earlier process is lost, and it could write nothing during the alarm.
+    Cure kept = with.cures().own(topology);
+    if (kept.open()
+        && !with.journal()
+            .complete(topology, watch.get().repairs())
+            .actions()
+            .contains(kept.line())) {
+      with.journal().note(topology, kept.line());
+    }
+  }
+
+  /** What the status page says about the cure; empty text if there is none. */
+  String progress() {
+    return progress;
+  }
+
+  /** Called after each round of the prober. It does not block. */
+  synchronized void observed(boolean noSpace) {
+    alarmed = noSpace;
+    if (needed() && (thread == null || !thread.isAlive())) {
+      thread = Thread.ofVirtual().name("etcd-cure").start(this::run);
+    }
+  }
+
+  /** No further call is sent. etcd finishes the one that it has. */
+  synchronized void close() {
+    closed = true;
+    if (thread != null) {
+      thread.interrupt();
+    }
+  }
+
+  private boolean needed() {
+    return !closed && (own().open() || (alarmed && watch.get().repairs() != null));
+  }
+
+  private void run() {
+    try (EtcdClient client = with.clients().apply(watch.get())) {
+      while (needed()) {
+        if (!step(client)) {
+          Thread.sleep(PAUSE);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("cure broke off; it goes on after the next round of probes");
+    } finally {
+      peers.forget();
+      queuedSince = null;
+      progress = "";
+    }
+  }
+
+  /** Takes one step. Returns whether the next one may follow at once. */
+  boolean step(EtcdClient client) {
+    CureCalls etcd = calls.apply(client);
+    CureFacts facts = facts(etcd);
+    CureStep step = closed ? new CureStep.Wait("") : CurePlanner.next(facts);
+    queuedSince =
+        step instanceof CureStep.Queue
+            ? Objects.requireNonNullElse(queuedSince, with.nanos().getAsLong())
+            : null;
+    switch (step) {
+      case CureStep.Wait(String text) -> progress = text;
+      case CureStep.Queue _ -> progress = "Mainstay is about to cure it.";
+      case CureStep.Note(Cure cure) -> {
+        note(cure);
+        return true;
+      }
+      case CureStep.Send(Cure cure, Call call) -> {
+        note(cure);
+        return send(etcd, call, facts);
+      }
+    }
+    return false;
+  }
+
+  private boolean send(CureCalls etcd, Call call, CureFacts facts) {
+    try {
+      etcd.send(call, facts.alarms(Alarm.Kind.NOSPACE));
+      with.cures().keep(topology, own().answered(call, with.clock().instant()));
+      return true;
+    } catch (EtcdCallException e) {
+      if (!closed) {
+        with.cures().keep(topology, own().withError(String.valueOf(e.getMessage())));
+      }
+      return false;
+    }
+  }
+
+  /** etcd is read first, because that may take seconds, and a stop must not be that old. */
+  private CureFacts facts(CureCalls etcd) {
+    List<Reading> members = etcd.read();
+    Map<String, String> replicas = new TreeMap<>(watch.get().replicas());
+    // Nobody asks a replica that is not in the list, so its turn is the last.
+    boolean listed = replicas.remove(with.observer()) != null;
+    List<Replica> before = new ArrayList<>();
+    List<Replica> after = new ArrayList<>();
+    replicas.forEach(
+        (node, address) ->
+            (listed && node.compareTo(with.observer()) > 0 ? after : before)
+                .add(peers.ask(node, address, topology)));
+    return new CureFacts(
+        with.clock().instant(),
+        forbidden(),
+        etcd.clusters(),
+        members,
+        before,
+        self(),
+        after,
+        queuedSince == null ? Duration.ZERO : since(queuedSince));
+  }
+
+  private Optional<String> forbidden() {
+    apiSeen |= with.apiReachable().getAsBoolean();
+    EtcdWatch now = watch.get();
+    RepairStatus repairs = now.repairs();
+    if (repairs == null) {
+      return Optional.of("spec.actions.mode is not Repair");
+    }
+    if (!with.maintenance()) {
+      return Optional.of("the chart's value maintenance.enabled is not true");
+    }
+    if (now.paused()) {
+      return Optional.of("spec.paused is true");
+    }
+    if (!own().open() && Attempts.oneRuns(repairs, with.clock().instant())) {
+      return Optional.of("another repair is running");
+    }
+    return apiSeen || since(created).compareTo(FIRST_SESSION) >= 0
+        ? Optional.empty()
+        : Optional.of("this replica has not read the EtcdTopology since its start");
+  }
+
+  private void note(Cure cure) {
+    Cure before = own();
+    with.cures().keep(topology, cure);
+    progress = self().progress();
+    if (before.phase() == Phase.RUNNING || cure.phase() == Phase.RUNNING) {
+      with.journal().note(topology, cure.line());
+    }
+  }
+
+  private Cure own() {
+    return with.cures().own(topology);
+  }
+
+  private Replica self() {
+    return with.cures().page().of(with.observer(), topology);
+  }
+
+  private Duration since(long nanos) {
+    return Duration.ofNanos(with.nanos().getAsLong() - nanos);
+  }
+}
