@@ -109,8 +109,8 @@ backup:
   keys: true
 
 maintenance:
-  # Lets an EtcdTopology have spec.disruption.guard. The operator may then create pods and
-  # PodDisruptionBudgets in its namespace, and moves etcd's leadership off a node that is drained.
+  # Lets an EtcdTopology have spec.disruption.guard and spec.actions.mode Repair. The operator may then
+  # create pods and PodDisruptionBudgets in its namespace, and changes etcd as these fields ask.
   enabled: false
 
 monitors:

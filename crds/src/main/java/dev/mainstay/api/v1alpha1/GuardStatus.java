@@ -50,12 +50,7 @@ public record GuardStatus(
 
   /** Notes that the leader of this raft term is asked to hand over, unless that is noted. */
   public GuardStatus withLeaderMove(long term, Instant now) {
-    if (!leaderMoves.isEmpty() && leaderMoves.getLast().term() == term) {
-      return this;
-    }
-    List<LeaderMove> all = new ArrayList<>(leaderMoves);
-    all.add(new LeaderMove(term, now.truncatedTo(ChronoUnit.SECONDS).toString()));
-    List<LeaderMove> kept = all.subList(Math.max(0, all.size() - MAX_MOVES), all.size());
+    List<LeaderMove> kept = LeaderMove.added(leaderMoves, term, now);
     return new GuardStatus(reason, message, guarded, unguarded, permit, waiting, gone, kept);
   }
 
@@ -99,5 +94,15 @@ public record GuardStatus(
           @Max(9007199254740991L)
           @JsonPropertyDescription("Raft term of the leader that was asked to hand over.")
           long term,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it was first asked.") String time) {}
+      @Required @Size(max = 40) @JsonPropertyDescription("When it was first asked.") String time) {
+    /** The last moves, with one for this term at their end. */
+    public static List<LeaderMove> added(List<LeaderMove> moves, long term, Instant now) {
+      if (!moves.isEmpty() && moves.getLast().term() == term) {
+        return moves;
+      }
+      List<LeaderMove> all = new ArrayList<>(moves);
+      all.add(new LeaderMove(term, now.truncatedTo(ChronoUnit.SECONDS).toString()));
+      return all.subList(Math.max(0, all.size() - MAX_MOVES), all.size());
+    }
+  }
 }

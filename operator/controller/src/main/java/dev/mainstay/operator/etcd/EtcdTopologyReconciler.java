@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.etcd.actions.RepairPlan.Note;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.report.Conditions;
@@ -27,6 +28,7 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the prober's latest observation to the resource: at once if the status changed, and
- * otherwise once a minute, to show that the observation goes on. Only the drain guard sends
- * requests to etcd. Failed writes are retried without end, at most 10 s apart.
+ * otherwise once a minute, to show that the observation goes on. Only the drain guard and the
+ * repairs send requests to etcd. Failed writes are retried without end, at most 10 s apart.
  */
 @ControllerConfiguration(name = "etcdtopology", fieldManager = ServerSideApply.FIELD_MANAGER)
 @GradualRetry(maxAttempts = -1, maxInterval = 10_000)
@@ -55,12 +57,13 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
-  private static final Duration BACKUP_RUNS = Duration.ofSeconds(1);
+  private static final Duration WHILE_BUSY = Duration.ofSeconds(1);
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private final EtcdSource source;
   private final Backups backups;
   private final DrainGuard drains;
+  private final Repairs repairs;
   private final Function<List<NodeFact>, Optional<String>> recoveryFileProblem;
   private final EventRecorder events;
   private final Clock clock;
@@ -69,12 +72,14 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       EtcdSource source,
       Backups backups,
       DrainGuard drains,
+      Repairs repairs,
       Function<List<NodeFact>, Optional<String>> recoveryFileProblem,
       EventRecorder events,
       Clock clock) {
     this.source = source;
     this.backups = backups;
     this.drains = drains;
+    this.repairs = repairs;
     this.recoveryFileProblem = recoveryFileProblem;
     this.events = events;
     this.clock = clock;
@@ -115,14 +120,14 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
             topology,
             StatusFactory.withGuard(status(topology, seen, before, guard.status()), guard.status()),
             seen.filter(s -> watched && !source.factory(name).isStale(s)));
-    Optional<String> unwritten =
-        seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()));
-    EtcdTopologyStatus now =
-        unwritten
-            .map(note -> ReadyNote.add(step.status(), note))
-            .orElse(step.status())
-            .withRepairs(
-                before != null && topology.getSpec().wantsRepairs() ? before.repairs() : null);
+    Repairs.Step repair = repairs.step(topology, guard.status());
+    List<Note> notes = new ArrayList<>(repair.notes());
+    seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()))
+        .ifPresent(text -> notes.add(new Note(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, "")));
+    EtcdTopologyStatus now = step.status().withRepairs(repair.status());
+    for (Note note : notes) {
+      now = ReadyNote.add(now, note.text());
+    }
     boolean news = !sameMeaning(now, before);
     boolean alive = !Objects.equals(probe(now), probe(before));
     boolean write =
@@ -131,17 +136,18 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(StatusWriter.AFTER_CONFLICT);
     }
     guard.afterWrite().run();
+    repair.afterWrite().run();
     // Events come after the write. If the write fails, it is repeated, and the Events would be too.
     if (news && !topology.getSpec().paused()) {
       record(topology, before, now);
-      unwritten
-          .filter(note -> !ReadyNote.has(before, note))
-          .ifPresent(note -> events.warning(topology, EtcdReason.RECOVERY_FILE_NOT_WRITTEN, note));
+      notes.stream()
+          .filter(note -> !ReadyNote.has(before, note.subject()))
+          .forEach(note -> events.warning(topology, note.reason(), note.text()));
     }
     step.afterWrite().run();
     Duration next = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? now : before);
     return UpdateControl.<EtcdTopology>noUpdate()
-        .rescheduleAfter(guard.again().orElse(step.busy() ? BACKUP_RUNS : next));
+        .rescheduleAfter(guard.again().orElse(step.busy() || repair.soon() ? WHILE_BUSY : next));
   }
 
   private EtcdTopologyStatus status(

@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.Drains;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.KubeBackupPods;
+import dev.mainstay.operator.etcd.Repairs;
 import dev.mainstay.operator.etcd.guard.KubeGuardObjects;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.Nodes;
@@ -74,6 +75,7 @@ final class LeaderParts {
                 probes.json,
                 probes.clock),
             drains,
+            new Repairs(settings.maintenance(), probes.etcd, nodes::state),
             probes.recoveryFiles::message,
             events,
             probes.clock),

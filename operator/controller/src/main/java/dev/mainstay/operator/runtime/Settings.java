@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
  * @param backup null unless the chart allows backups
  * @param addressPools which Services get addresses
- * @param maintenance whether the chart allows the drain guard, and with it changes of etcd
+ * @param maintenance whether the chart allows changes of etcd: the drain guard and repairs
  */
 public record Settings(
     String pod,

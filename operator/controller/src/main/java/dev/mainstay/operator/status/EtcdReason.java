@@ -104,6 +104,8 @@ public enum EtcdReason implements Reason {
   RECOVERY_FILE_NOT_WRITTEN("RecoveryFileNotWritten"),
   REPAIRED("Repaired"),
   REPAIR_FAILED("RepairFailed"),
+  REPAIRS_DISABLED("RepairsDisabled"),
+  MEMBER_BLOCKS_JOIN("MemberBlocksJoin"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.

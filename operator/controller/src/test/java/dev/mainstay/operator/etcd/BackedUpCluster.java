@@ -78,7 +78,13 @@ final class BackedUpCluster implements EventRecorder {
     }
     var _ =
         new EtcdTopologyReconciler(
-                prober, backups, DrainGuard.DISABLED, _ -> Optional.empty(), this, prober.time)
+                prober,
+                backups,
+                DrainGuard.DISABLED,
+                RepairedCluster.withoutRounds(),
+                _ -> Optional.empty(),
+                this,
+                prober.time)
             .reconcile(topology, this::write);
   }
 

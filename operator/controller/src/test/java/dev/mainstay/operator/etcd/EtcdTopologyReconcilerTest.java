@@ -381,6 +381,7 @@ class EtcdTopologyReconcilerTest {
                   new ObjectMapper(),
                   prober.time),
               DrainGuard.DISABLED,
+              RepairedCluster.withoutRounds(),
               new RecoveryFileProblems(
                       node -> Optional.ofNullable(recoveryPages.get(node.name())),
                       Runnable::run,

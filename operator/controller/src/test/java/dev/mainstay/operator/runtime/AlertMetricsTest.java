@@ -7,6 +7,9 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
+import dev.mainstay.api.v1alpha1.RepairStatus.Result;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
@@ -169,6 +172,9 @@ class AlertMetricsTest {
       tagged.config().commonTags("topology", "backed-up");
       new BackupMetrics(tagged).show(BackupSamples.status("cp-1", Instant.EPOCH));
       new GuardMetrics(tagged).show(GuardSamples.WAITING);
+      watches
+          .journal()
+          .note("main", new Repair(ActionType.MoveLeader, null, "", Result.Failed, "denied"));
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of(), List.of());
       var pools = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "");
       new PoolMetrics(registry).show(List.copyOf(pools.settle().states.values()), 0);

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param votingSince when {@code voting} last changed, or was first seen
  * @param nodesSince when each control-plane node was first seen
  * @param aliveAt by member id, the last round with a sign of its life
+ * @param absences what a repair needs to know about missing voters
  */
 public record ActionMemory(
     @Nullable Instant lastRound,
@@ -35,10 +36,12 @@ public record ActionMemory(
     Map<Long, Boolean> voting,
     @Nullable Instant votingSince,
     Map<String, Instant> nodesSince,
-    Map<Long, Instant> aliveAt) {
+    Map<Long, Instant> aliveAt,
+    Absences absences) {
   /** Before the first round. */
   public static final ActionMemory NONE =
-      new ActionMemory(null, Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of(), Map.of());
+      new ActionMemory(
+          null, Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of(), Map.of(), Absences.NONE);
 
   private static final Duration GAP = Duration.ofMinutes(2);
 
@@ -73,7 +76,8 @@ public record ActionMemory(
             voting,
             same ? before.votingSince : now,
             nodes(before, seen, now),
-            alive(before, seen, voting.keySet()));
+            alive(before, seen, voting.keySet()),
+            before.absences.next(seen));
     var moving = facts.withProgress(before.progress, now);
     Map<Remedy, Instant> since = new HashMap<>();
     for (Remedy remedy : Remedy.all(seen, moving)) {
@@ -98,12 +102,12 @@ public record ActionMemory(
           }
         });
     return new ActionMemory(
-        lastRound, since, statuses, next, voting, votingSince, nodesSince, aliveAt);
+        lastRound, since, statuses, next, voting, votingSince, nodesSince, aliveAt, absences);
   }
 
   private ActionMemory withSince(Map<Remedy, Instant> next) {
     return new ActionMemory(
-        lastRound, next, statuses, progress, voting, votingSince, nodesSince, aliveAt);
+        lastRound, next, statuses, progress, voting, votingSince, nodesSince, aliveAt, absences);
   }
 
   private static Map<Long, MemberStatus> statuses(

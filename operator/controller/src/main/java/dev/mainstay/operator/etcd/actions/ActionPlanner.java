@@ -1,9 +1,11 @@
 package dev.mainstay.operator.etcd.actions;
 
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.PlannedAction.Blocker;
 import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
+import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Finding;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which actions to recommend. At most one of them comes with a command. */
@@ -41,6 +44,20 @@ public final class ActionPlanner {
       planned.add(action(seen, memory, remedy, objections));
     }
     return planned;
+  }
+
+  /** Leaves out the removals that the operator takes care of, because they have other gates. */
+  public static EtcdTopologyStatus withoutOwnRemovals(EtcdTopologyStatus status) {
+    RepairStatus repairs = status.repairs();
+    List<PlannedAction> planned = status.plannedActions();
+    if (repairs == null || planned == null) {
+      return status;
+    }
+    Predicate<PlannedAction> own =
+        action ->
+            action.type() == ActionType.RemoveOrphan
+                && repairs.nodes().stream().anyMatch(n -> n.memberId().equals(action.memberId()));
+    return status.withAdvice(planned.stream().filter(own.negate()).toList(), status.recoveryPlan());
   }
 
   private static PlannedAction action(
@@ -81,7 +98,7 @@ public final class ActionPlanner {
   /**
    * Empty if no member can get the request. All text that comes from etcd is quoted for the shell.
    */
-  private static Optional<String> command(Situation seen, ActionMemory memory, Remedy remedy) {
+  static Optional<String> command(Situation seen, ActionMemory memory, Remedy remedy) {
     return executor(seen, remedy)
         .flatMap(f -> Etcdctl.of(seen.targets(), f))
         .flatMap(etcdctl -> arguments(seen, memory, remedy).map(a -> etcdctl + " " + a));

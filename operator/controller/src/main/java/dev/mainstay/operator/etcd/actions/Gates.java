@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,6 @@ final class Gates {
   private static final Duration JOINING = Duration.ofMinutes(10);
   private static final Duration LEADERSHIP = Duration.ofMinutes(10);
   private static final long LAG = 1000;
-  private static final int FULL_PERCENT = 80;
   private static final String SEE_PAGE = " The status page has all steps.";
 
   private static final List<Gate> ALL =
@@ -58,6 +59,16 @@ final class Gates {
           ActionType.Defragment,
           List.of(Gate.ToleranceKept, Gate.LeaderLast, Gate.NoBackupRunning));
 
+  private static final Set<Gate> OF_REPAIRS =
+      Set.of(
+          Gate.NotPaused,
+          Gate.ObservationFresh,
+          Gate.QuorumProven,
+          Gate.OneCluster,
+          Gate.ViewsAgree,
+          Gate.NodesKnown,
+          Gate.ToleranceKept);
+
   private final Situation seen;
   private final ActionMemory memory;
   private final Remedy remedy;
@@ -85,6 +96,14 @@ final class Gates {
     return found;
   }
 
+  /** The first objection to a repair. It has times of its own, and needs no command. */
+  static Optional<String> againstRepair(Situation seen, ActionMemory memory, Remedy remedy) {
+    return objections(seen, memory, remedy).stream()
+        .filter(b -> OF_REPAIRS.contains(b.gate()))
+        .map(Blocker::message)
+        .findFirst();
+  }
+
   /** How long an action must have been useful before it may be taken. */
   static Duration grace(ActionType type) {
     return switch (type) {
@@ -100,6 +119,14 @@ final class Gates {
    * same member.
    */
   static Optional<Finding> successor(Situation seen, ActionMemory memory) {
+    return successors(seen, memory)
+        .filter(
+            f -> !memory.since().containsKey(new Remedy(ActionType.Defragment, f.member().id())))
+        .findFirst();
+  }
+
+  /** The voters that keep up and are not cordoned, by name. */
+  static Stream<Finding> successors(Situation seen, ActionMemory memory) {
     Optional<MemberStatus> leader = seen.leader().flatMap(l -> memory.status(l.member().id()));
     return seen.findings().stream()
         .filter(Situation::participates)
@@ -111,9 +138,7 @@ final class Gates {
                     .status(f.member().id())
                     .filter(s -> leader.orElseThrow().appliedIndex() - s.appliedIndex() <= LAG)
                     .isPresent())
-        .filter(
-            f -> !memory.since().containsKey(new Remedy(ActionType.Defragment, f.member().id())))
-        .min(Comparator.comparing(Finding::title));
+        .sorted(Comparator.comparing(Finding::title));
   }
 
   private @Nullable String objection(Gate gate) {
@@ -235,9 +260,9 @@ final class Gates {
       if (space.quota() == 0) {
         return finding.title() + " does not answer, or tells no quota." + SEE_PAGE;
       }
-      if (Storage.quotaPercent(space) >= FULL_PERCENT) {
+      if (Storage.quotaPercent(space) >= Storage.FULL_PERCENT) {
         return "%s uses %d %% of its quota or more: compact, then defragment it."
-                .formatted(finding.title(), FULL_PERCENT)
+                .formatted(finding.title(), Storage.FULL_PERCENT)
             + SEE_PAGE;
       }
     }

@@ -31,6 +31,10 @@ public record Situation(
     cordoned = Set.copyOf(cordoned);
   }
 
+  public Situation pausedIf(boolean also) {
+    return new Situation(now, seen, targets, cordoned, paused || also, fresh, backupRuns);
+  }
+
   TopologyView view() {
     return seen.view();
   }

@@ -28,18 +28,20 @@ public record MemberMetrics(
   /** A page without traffic. */
   public MemberMetrics(
       long memberId, Map<Latency, Histogram> histograms, long quota, Set<Long> activePeers) {
-    this(memberId, histograms, quota, activePeers, new Traffic(Map.of(), 0));
+    this(memberId, histograms, quota, activePeers, new Traffic(Map.of(), Map.of(), 0));
   }
 
   /**
    * Bytes between this member and the others since its start.
    *
    * @param sent by id of the receiver, including heartbeats
+   * @param received by id of the sender, without these heartbeats
    * @param heartbeats received from all members together, because these messages name no sender
    */
-  public record Traffic(Map<Long, Long> sent, long heartbeats) {
+  public record Traffic(Map<Long, Long> sent, Map<Long, Long> received, long heartbeats) {
     public Traffic {
       sent = Map.copyOf(sent);
+      received = Map.copyOf(received);
     }
   }
 }

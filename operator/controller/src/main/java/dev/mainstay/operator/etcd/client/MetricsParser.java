@@ -53,6 +53,10 @@ final class MetricsParser {
   private static final Pattern HEARTBEATS =
       Pattern.compile(
           "etcd_network_peer_received_bytes_total\\{From=\"0\"\\} (%s)".formatted(NUMBER));
+  private static final Pattern RECEIVED =
+      Pattern.compile(
+          "etcd_network_peer_received_bytes_total\\{From=\"([0-9a-f]{1,16})\"\\} (%s)"
+              .formatted(NUMBER));
   private static final Map<String, Kind> KINDS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::metric, Function.identity()));
 
@@ -64,6 +68,7 @@ final class MetricsParser {
   private final Set<Long> activePeers = new HashSet<>();
   private final Map<Latency, SortedMap<Double, Long>> found = new HashMap<>();
   private final Map<Long, Long> sent = new HashMap<>();
+  private final Map<Long, Long> received = new HashMap<>();
   private long heartbeats;
   private final Consumer<String> kept;
 
@@ -109,7 +114,8 @@ final class MetricsParser {
     if (memberId == 0 || !complete.containsKey(new Latency(Kind.WAL_FSYNC, 0))) {
       throw new IOException("the metrics are not those of an etcd member");
     }
-    return new MemberMetrics(memberId, complete, quota, activePeers, new Traffic(sent, heartbeats));
+    return new MemberMetrics(
+        memberId, complete, quota, activePeers, new Traffic(sent, received, heartbeats));
   }
 
   /** Returns whether the line was needed. Most lines are not, and get no further than a prefix. */
@@ -122,6 +128,8 @@ final class MetricsParser {
       return read(ACTIVE_PEER, text, m -> activePeers.add(id(m.group(1))))
           || read(SENT, text, m -> sent.put(id(m.group(1)), number(m.group(2))))
           || read(HEARTBEATS, text, m -> heartbeats = number(m.group(1)))
+          || (received.size() < MAX_PEERS
+              && read(RECEIVED, text, m -> received.put(id(m.group(1)), number(m.group(2)))))
           || bucket(text);
     }
     return text.startsWith("etcd_disk_") && bucket(text);

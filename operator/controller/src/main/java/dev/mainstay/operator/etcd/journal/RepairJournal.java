@@ -62,8 +62,17 @@ public final class RepairJournal {
 
   /** The repairs in a resource's status, together with those that are not written yet. */
   public synchronized RepairStatus complete(String topology, @Nullable RepairStatus written) {
-    RepairStatus all = Objects.requireNonNullElse(written, RepairStatus.EMPTY);
-    for (Entry entry : unwritten) {
+    return joined(topology, Objects.requireNonNullElse(written, RepairStatus.EMPTY), unwritten);
+  }
+
+  /** The same without a running cure, whose line nobody would end if this replica died. */
+  public RepairStatus withEnded(String topology, RepairStatus written) {
+    return joined(topology, written, ended());
+  }
+
+  private static RepairStatus joined(String topology, RepairStatus written, List<Entry> entries) {
+    RepairStatus all = written;
+    for (Entry entry : entries) {
       if (entry.topology().equals(topology)) {
         all = all.with(entry.repair());
       }

@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.quorum.Answer;
+import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
@@ -30,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the metrics of the members in the background, so that a slow page does not hold up a round.
  * Followers are read more often than the leader, because only their pages show the links between
- * them. For one thread.
+ * them. While a member is missing the leader is read as often, because its page shows whether that
+ * member lives. For one thread.
  */
 final class MetricsReader {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsReader.class);
@@ -59,8 +61,9 @@ final class MetricsReader {
    * A member that answers.
    *
    * @param node address of the selected node that runs it; empty if there is none
+   * @param seldom whether it is the leader, and no member is missing
    */
-  record Target(URI url, String host, Optional<String> node, boolean leader) {
+  record Target(URI url, String host, Optional<String> node, boolean seldom) {
     /** The members that have just answered, by id. {@code known} says where they run. */
     static Map<Long, Target> of(
         Map<String, URI> addresses,
@@ -69,6 +72,7 @@ final class MetricsReader {
         TopologyView known) {
       Map<Long, @Nullable String> nodeNames = new HashMap<>();
       known.latest().findings().forEach(f -> nodeNames.put(f.member().id(), f.node()));
+      boolean complete = known.latest().findings().stream().allMatch(Finding::good);
       Map<Long, Target> members = new HashMap<>();
       for (Answer answer : answers) {
         long id = answer.memberId();
@@ -81,7 +85,7 @@ final class MetricsReader {
                   .map(NodeFact::address)
                   .findFirst();
           boolean leader = answer.status() != null && answer.status().leader() == id;
-          members.putIfAbsent(id, new Target(url, answer.host(), node, leader));
+          members.putIfAbsent(id, new Target(url, answer.host(), node, leader && complete));
         }
       }
       return members;
@@ -146,7 +150,7 @@ final class MetricsReader {
     }
 
     Optional<Runnable> task(Target target, Instant now, long time) {
-      boolean seldom = failures >= PATIENCE || (target.leader() && failures == 0);
+      boolean seldom = failures >= PATIENCE || (target.seldom() && failures == 0);
       Duration every = seldom ? times.metricsInterval() : FOLLOWERS;
       if (running
           || (asked != null

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * feed.
  */
 public final class EtcdPage {
+  private static final int LAST_REPAIRS = 3;
+
   private final StringBuilder out = new StringBuilder();
 
   private EtcdPage() {}
@@ -88,6 +90,11 @@ public final class EtcdPage {
       line("SAFE      %s".formatted(status.disruption().message()));
     }
     GuardLines.of(status.drainGuard()).forEach(text -> line("DRAINS    " + text));
+    if (status.repairs() != null) {
+      status.repairs().actions().reversed().stream()
+          .limit(LAST_REPAIRS)
+          .forEach(r -> line("REPAIR    %s %s: %s".formatted(r.time(), r.result(), r.message())));
+    }
     if (status.backup() != null) {
       line("BACKUP    " + BackupLine.of(status.backup()));
     }

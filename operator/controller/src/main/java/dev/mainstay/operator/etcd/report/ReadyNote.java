@@ -27,7 +27,7 @@ public final class ReadyNote {
 
   public static boolean has(@Nullable EtcdTopologyStatus status, String note) {
     return status != null
-        && conditions(status).stream().anyMatch(c -> String.valueOf(c.message()).endsWith(note));
+        && conditions(status).stream().anyMatch(c -> String.valueOf(c.message()).contains(note));
   }
 
   private static Condition noted(Condition ready, String note) {

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
+import dev.mainstay.operator.etcd.actions.ActionPlanner;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Finding.Vote;
@@ -100,8 +101,9 @@ public final class StatusFactory {
     return withGuard(
         isStale(seen)
             ? stale(seen, before, generation, paused)
-            : advice.apply(
-                seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused)),
+            : ActionPlanner.withoutOwnRemovals(
+                advice.apply(
+                    seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused))),
         guard);
   }
 

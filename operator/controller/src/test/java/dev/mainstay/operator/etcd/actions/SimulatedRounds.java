@@ -2,11 +2,13 @@ package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.operator.etcd.EtcdSamples;
+import dev.mainstay.operator.etcd.RepairedEtcd.Rounds;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
+import dev.mainstay.operator.etcd.client.MemberMetrics.Traffic;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -14,6 +16,7 @@ import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
+import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
@@ -27,13 +30,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster as a prober sees it over time. Member i has the id i and runs on the node cp-i. */
 public final class SimulatedRounds {
-  private static final int STEP_SECONDS = 15;
+  public static final int STEP_SECONDS = 15;
   private static final long CLUSTER = 0xC1;
 
   /** The condition of one member. */
@@ -49,6 +53,7 @@ public final class SimulatedRounds {
   public static final class Part {
     public Fate fate;
     public boolean hasNode = true;
+    public boolean removed;
     public boolean otherCluster;
     public boolean otherView;
     public long term = 7;
@@ -64,6 +69,8 @@ public final class SimulatedRounds {
 
     public long index = 1_000_000;
     public Space space = new Space(50L << 20, 50L << 20, 2L << 30);
+
+    private long bytesSent;
 
     Part(Fate fate) {
       this.fate = fate;
@@ -93,6 +100,8 @@ public final class SimulatedRounds {
   boolean backupRuns;
   public boolean external;
   public boolean metrics = true;
+  public boolean counters = true;
+  public boolean peersStayActive;
   public Layout layout = Layout.KUBEADM;
   public Duration age = Duration.ZERO;
   public Duration fresh = Duration.ofSeconds(10);
@@ -165,7 +174,11 @@ public final class SimulatedRounds {
     return EtcdSamples.targets(nodes, others, apiReachable, endpoints, layout, 0);
   }
 
-  private void round() {
+  public Rounds rounds() {
+    return new Rounds(situation(), memory);
+  }
+
+  public void round() {
     now = now.plusSeconds(STEP_SECONDS);
     List<Answer> answers = new ArrayList<>();
     for (int i = 1; i <= parts.size(); i++) {
@@ -176,7 +189,15 @@ public final class SimulatedRounds {
         EtcdSamples.round(
             now, targets.nodes(), targets.otherNodes(), apiReachable, answers, pages());
     view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
-    seen = new EtcdObservation("main", now, 0, view, answers, true, false);
+    seen =
+        new EtcdObservation(
+            "main",
+            now,
+            TimeUnit.SECONDS.toNanos(now.getEpochSecond()),
+            view,
+            answers,
+            true,
+            false);
     memory = ActionMemory.next(memory, situation());
   }
 
@@ -185,14 +206,27 @@ public final class SimulatedRounds {
     List<MemberMetrics> pages = new ArrayList<>();
     List<Integer> running =
         IntStream.rangeClosed(1, parts.size()).filter(i -> part(i).runs()).boxed().toList();
+    running.forEach(i -> part(i).bytesSent++);
     for (int i : running) {
       if (metrics && part(i).hidden == null) {
+        Map<Long, Long> received =
+            IntStream.rangeClosed(1, parts.size())
+                .filter(j -> j != i)
+                .boxed()
+                .collect(Collectors.toMap(Long::valueOf, j -> part(j).bytesSent));
         Set<Long> peers =
-            running.stream().filter(j -> j != i).map(Long::valueOf).collect(Collectors.toSet());
-        pages.add(new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers));
+            received.keySet().stream()
+                .filter(j -> peersStayActive || running.contains(j.intValue()))
+                .collect(Collectors.toSet());
+        var traffic = new Traffic(Map.of(), counters ? received : Map.of(), 0);
+        pages.add(new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers, traffic));
       }
     }
-    return Performance.next(Performance.NONE, pages, now);
+    return Performance.next(Performance.NONE, pages, now)
+        .with(
+            pages.stream()
+                .collect(
+                    Collectors.toMap(MemberMetrics::memberId, page -> new Reading(page, now))));
   }
 
   private Situation situation() {
@@ -225,7 +259,7 @@ public final class SimulatedRounds {
   }
 
   private boolean quorate() {
-    long voters = parts.stream().filter(p -> !p.learner()).count();
+    long voters = parts.stream().filter(p -> !p.learner() && !p.removed).count();
     return parts.stream().filter(p -> p.fate == Fate.UP).count() >= voters / 2 + 1;
   }
 
@@ -253,7 +287,9 @@ public final class SimulatedRounds {
     for (int i = 1; i <= parts.size() + (other ? 1 : 0); i++) {
       boolean started = i > parts.size() || part(i).started();
       boolean learner = i <= parts.size() && part(i).learner();
-      members.add(EtcdSamples.member(i, "cp-" + i, host(i), learner, started));
+      if (i > parts.size() || !part(i).removed) {
+        members.add(EtcdSamples.member(i, "cp-" + i, host(i), learner, started));
+      }
     }
     return members;
   }

@@ -23,6 +23,7 @@ public final class FakeMetricsPort implements AutoCloseable {
         if (peer != i) {
           page.append(
               "etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n".formatted(i, peer));
+          page.append("etcd_network_peer_received_bytes_total{From=\"%x\"} 100\n".formatted(peer));
         }
       }
       servers.add(serve(FakeEtcd.host(i), port, _ -> page.toString()));

@@ -74,7 +74,8 @@ class MetricsParserTest {
     // Then
     assertThat(metrics.quota()).isEqualTo(2L << 30);
     assertThat(metrics.activePeers()).containsExactly(0xceb61f37051a244cL);
-    assertThat(metrics.traffic()).isEqualTo(new MemberMetrics.Traffic(Map.of(3L, 80L), 1_234_560));
+    assertThat(metrics.traffic())
+        .isEqualTo(new MemberMetrics.Traffic(Map.of(3L, 80L), Map.of(3L, 2859L), 1_234_560));
   }
 
   @RepeatedTest(20)

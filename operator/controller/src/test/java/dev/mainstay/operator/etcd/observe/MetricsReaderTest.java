@@ -3,8 +3,11 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.etcd.EtcdSamples;
+import dev.mainstay.operator.etcd.actions.SimulatedRounds;
+import dev.mainstay.operator.etcd.actions.SimulatedRounds.Fate;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.MetricsReader.Target;
+import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import java.time.Clock;
@@ -49,6 +52,27 @@ class MetricsReaderTest {
     assertThat(etcd.pages).hasValue(2 * 150 + 20);
     assertThat(List.of(1L, 2L, 3L)).allMatch(seen::measured);
     assertThat(seen.recent()).containsKeys(2L, 3L);
+  }
+
+  @Test
+  void leaderIsReadOftenWhileAMemberIsMissing() {
+    // Given
+    var cluster = SimulatedRounds.ofThree().confirmed();
+    boolean seldomBefore = leader(cluster).seldom();
+
+    // When
+    cluster.part(3).fate = Fate.DOWN;
+
+    // Then
+    assertThat(seldomBefore).isTrue();
+    assertThat(leader(cluster.confirmed()).seldom()).isFalse();
+  }
+
+  private Target leader(SimulatedRounds cluster) {
+    List<Answer> answers = cluster.rounds().seen().seen().answers();
+    return Target.of(
+            Map.of(answers.getFirst().host(), etcd.url(1)), answers, List.of(), cluster.view())
+        .get(1L);
   }
 
   @Test

@@ -76,7 +76,7 @@ public final class SimulatedLinks {
           received.merge(member, arrives(peer, member) ? news : 0, Long::sum);
         }
       }
-      var traffic = new Traffic(sent, received.getOrDefault(member, 0L));
+      var traffic = new Traffic(sent, Map.of(), received.getOrDefault(member, 0L));
       var page = new MemberMetrics(member + 1, Map.of(), 0, sent.keySet(), traffic);
       pages.merge(
           member + 1L,
