@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.NodeReplacement;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -70,11 +71,12 @@ class EtcdOrphanE2E {
     assertThat(Conditions.find(status, "MembersHealthy").path("status").asText())
         .isEqualTo("False");
     String command = status.at(REMOVE + "/command").asText();
+    assertThat(Conditions.find(status, "Ready").path("message").asText()).contains(command);
     System.out.println("orphan: " + command);
     cluster.exec(cluster.liveControlPlaneNode(), "bash", "-c", command).orThrow(command);
     mainstay.awaitEtcd("two voters", LONG, s -> s.at("/quorum/votingMembers").asInt() == 2);
 
-    LabNode successor = cluster.addControlPlaneNode(Mainstay.IMAGES);
+    LabNode successor = new NodeReplacement(cluster, lost, Mainstay.IMAGES).run();
     assertThat(successor.name()).isEqualTo(lost.name());
     SharedCluster.awaitAllMembers(mainstay);
     mainstay.awaitSettled(3, 1, LONG);

@@ -264,6 +264,14 @@ public final class KubeadmCluster {
             .filter(i -> nodes.stream().noneMatch(n -> n.index() == i))
             .findFirst()
             .orElseThrow(() -> new LabException("cluster " + name + " has 19 control-plane nodes"));
+    LabNode node = addMachine(index, images);
+    setup.join(node);
+    awaitReady(node);
+    return node;
+  }
+
+  /** Starts a machine for the control plane, which has not joined yet. */
+  LabNode addMachine(int index, List<String> images) {
     LabNode node = setup.create(setup.seed(index, true), kept);
     List<LabNode> all = new ArrayList<>(nodes);
     all.add(node);
@@ -271,8 +279,6 @@ public final class KubeadmCluster {
     setup.boot(List.of(node), nodes);
     setup.refresh(nodes);
     Images.load(images, List.of(node));
-    setup.join(node);
-    awaitReady(node);
     return node;
   }
 
@@ -330,7 +336,17 @@ public final class KubeadmCluster {
 
   /** Resets a running control-plane node and lets it join again without its old data. */
   public void rejoin(LabNode node) {
+    reset(node);
+    join(node);
+  }
+
+  /** Runs {@code kubeadm reset} on a running node. */
+  public void reset(LabNode node) {
     NodeSetup.reset(node);
+  }
+
+  /** Lets a new or reset machine join, and returns when its Node is Ready. */
+  public void join(LabNode node) {
     // A node without an API server uses the first node in its list. So a node whose API server
     // answers must be the first one.
     LabNode server = liveControlPlaneNode();
