@@ -43,7 +43,7 @@ public final class Evidence {
   }
 
   /** Adds a record, which is only read if the test fails. */
-  static synchronized void add(String file, Supplier<String> text) {
+  public static synchronized void add(String file, Supplier<String> text) {
     if (RECORDS.size() == MAX_RECORDS) {
       RECORDS.removeFirst();
     }

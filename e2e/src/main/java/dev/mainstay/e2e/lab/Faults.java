@@ -319,6 +319,11 @@ public final class Faults {
     return drop(from, familiesOf(to).map(family -> destination(to, family)).toList());
   }
 
+  /** Drops a random share of all that the node sends, also of VRRP, until {@link #heal}. */
+  public void dropShare(LabNode from, int percent) {
+    drop(from, List.of("numgen random mod 100 < " + percent));
+  }
+
   /** Drops what {@code one} sends on etcd's connections with {@code other}, which stops them. */
   public Instant blockEtcdPeers(LabNode one, LabNode other) {
     String destination = destination(other, cluster.families().first());

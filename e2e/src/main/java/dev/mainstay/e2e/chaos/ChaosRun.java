@@ -1,0 +1,135 @@
+package dev.mainstay.e2e.chaos;
+
+import dev.mainstay.e2e.chaos.Fault.Edit;
+import dev.mainstay.e2e.chaos.Fault.Kill;
+import dev.mainstay.e2e.lab.Evidence;
+import dev.mainstay.e2e.lab.LabException;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Carries out rounds of faults, and runs the checks after each. The first failure ends it. */
+final class ChaosRun {
+  private static final Duration RECOVERY = Duration.ofMinutes(10);
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  /** In a row. Right after a fault, a status may still be the one from before it. */
+  private static final int GOOD_STATES = 4;
+
+  private final ChaosCluster lab;
+  private final Consumer<String> progress;
+  private final Injector injector;
+  private final List<ProcessSample> samples = new ArrayList<>();
+
+  ChaosRun(ChaosCluster lab, Consumer<String> progress) {
+    this.lab = lab;
+    this.progress = progress;
+    this.injector = new Injector(lab);
+    Evidence.add(
+        "processes.txt",
+        () -> samples.stream().map(sample -> sample + "\n").collect(Collectors.joining()));
+  }
+
+  /** Here each fault has to take effect. */
+  void rehearse(Schedule schedule) {
+    check();
+    samples.clear(); // the first faults still load classes and fill caches
+    progress.accept("rehearsal: each fault once");
+    play(
+        schedule.rehearsal(),
+        fault -> Injector.insist(fault + " takes effect", () -> injector.begin(fault)));
+    check();
+  }
+
+  /** Begins rounds until the time is over. */
+  void run(Schedule schedule, Duration time) {
+    Instant end = Instant.now().plus(time);
+    int rounds = 0;
+    // The check for growth needs these rounds, also on a slow machine.
+    while (rounds < Growth.FEWEST_SAMPLES - 1 || Instant.now().isBefore(end)) {
+      rounds++;
+      progress.accept(
+          "seed %d, round %d, %d minutes left"
+              .formatted(
+                  schedule.seed(),
+                  rounds,
+                  Math.max(0, Duration.between(Instant.now(), end).toMinutes())));
+      play(schedule.round(rounds), this::attempt);
+      check();
+    }
+    var growth = new Growth(samples);
+    growth.check().orThrow();
+    progress.accept(
+        "seed %d PASSED %d rounds; processes checked for growth: %s"
+            .formatted(schedule.seed(), rounds, growth.checked()));
+  }
+
+  /**
+   * A slow step delays all later ones, so their order is always the same.
+   *
+   * @param uncertain begins the faults that an earlier one can prevent: an edit needs the API, and
+   *     a kill needs the process
+   */
+  private void play(List<Step> steps, Consumer<Fault> uncertain) {
+    int second = 0;
+    for (Step step : steps) {
+      Waiting.sleep(Duration.ofSeconds(step.second() - second));
+      second = step.second();
+      progress.accept("  " + step.text());
+      if (!step.begins()) {
+        injector.end(step.fault());
+      } else if (step.fault() instanceof Edit || step.fault() instanceof Kill) {
+        uncertain.accept(step.fault());
+      } else {
+        injector.begin(step.fault());
+      }
+    }
+  }
+
+  private void attempt(Fault fault) {
+    try {
+      injector.begin(fault);
+    } catch (LabException e) {
+      progress.accept("    not possible now: " + String.valueOf(e.getMessage()).replace('\n', ' '));
+    }
+  }
+
+  private void check() {
+    awaitRecovery();
+    Set<String> acknowledged = lab.ledger().acknowledged();
+    for (LabNode node : lab.cluster().controlPlaneNodes()) {
+      Losses.writes(acknowledged, node.name(), lab.ledger().storedOn(node)).orThrow();
+    }
+    lab.fullHeaps().orThrow();
+    List<ProcessSample> processes = lab.processes();
+    samples.addAll(processes);
+    progress.accept(
+        "  healthy; all %d acknowledged writes are stored; %d processes sampled"
+            .formatted(acknowledged.size(), processes.size()));
+  }
+
+  private void awaitRecovery() {
+    Instant end = Instant.now().plus(RECOVERY);
+    Set<String> shown = new HashSet<>();
+    int good = 0;
+    while (good < GOOD_STATES) {
+      Waiting.sleep(PAUSE);
+      injector.checkMembers();
+      Findings found = lab.state().check();
+      good = found.lines().isEmpty() ? good + 1 : 0;
+      found.lines().stream()
+          .filter(shown::add)
+          .forEach(line -> progress.accept("  waiting: " + line));
+      if (Instant.now().isAfter(end)) {
+        found.orThrow();
+      }
+    }
+  }
+}
