@@ -19,23 +19,12 @@ import dev.mainstay.operator.etcd.client.pb.ResponseHeader;
 import dev.mainstay.operator.etcd.client.pb.StatusRequest;
 import dev.mainstay.operator.etcd.client.pb.StatusResponse;
 import dev.mainstay.operator.status.Layout;
-import io.grpc.CallOptions;
-import io.grpc.ChannelCredentials;
-import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,10 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class GrpcEtcdClient implements EtcdClient {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcEtcdClient.class);
-  private static final int MAX_CONNECTIONS = 64;
-
-  /** After this many rounds a connection is replaced. That is an hour at the default interval. */
-  private static final int ROUNDS = 1800;
 
   private static final RangeRequest READ =
       RangeRequest.newBuilder()
@@ -61,21 +46,18 @@ public final class GrpcEtcdClient implements EtcdClient {
 
   private final TlsFiles files;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final EventLoopGroup loop =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("etcd-client", true));
   private final MetricsClient metrics = new MetricsClient(threads);
   private final ServedCertificates served = new ServedCertificates();
-  private final Map<URI, MemberConnection> connections = new ConcurrentHashMap<>();
+  private final MemberConnections connections;
   private final Object credentialsLock = new Object();
   private @Nullable Content content;
 
   /** The last warning about the certificate files; empty if they are valid. */
   private String complaint = "";
 
-  private volatile @Nullable ChannelCredentials credentials;
-
   public GrpcEtcdClient(TlsFiles files) {
     this.files = files;
+    connections = new MemberConnections(files, threads);
   }
 
   @Override
@@ -88,15 +70,14 @@ public final class GrpcEtcdClient implements EtcdClient {
           return;
         }
         TlsFiles.Credentials both = files.credentials(now, served);
-        credentials = both.grpc();
+        connections.use(both.grpc());
         metrics.use(both.https());
         content = now;
         complaint = "";
-        closeConnections();
       } catch (EtcdCallException e) {
         // While the files are being replaced, they may not fit together. The old credentials still
         // work, so this is an error only if there are none.
-        if (credentials == null) {
+        if (content == null) {
           throw e;
         }
         warnOnce(String.valueOf(e.getMessage()));
@@ -124,7 +105,7 @@ public final class GrpcEtcdClient implements EtcdClient {
   @Override
   public MemberStatus status(URI clientUrl, Duration timeout) throws EtcdCallException {
     StatusResponse answer =
-        call(
+        connections.call(
             clientUrl,
             timeout,
             MaintenanceGrpc.getStatusMethod(),
@@ -148,7 +129,7 @@ public final class GrpcEtcdClient implements EtcdClient {
   @Override
   public ReadProof linearizableRead(URI clientUrl, Duration timeout) throws EtcdCallException {
     try {
-      var _ = call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false);
+      var _ = connections.call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false);
       return ReadProof.ANSWERED;
     } catch (EtcdCallException e) {
       if (e.deniedAfterQuorum()) {
@@ -160,10 +141,10 @@ public final class GrpcEtcdClient implements EtcdClient {
 
   @Override
   public boolean worksAsBefore(URI clientUrl, MemberStatus known, Duration timeout) {
-    reopen(clientUrl);
+    connections.reopen(clientUrl);
     try {
       ResponseHeader now =
-          call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false).getHeader();
+          connections.call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false).getHeader();
       return now.getClusterId() == known.clusterId()
           && now.getMemberId() == known.memberId()
           && now.getRaftTerm() == known.term();
@@ -175,7 +156,7 @@ public final class GrpcEtcdClient implements EtcdClient {
   @Override
   public MemberView localMembers(URI clientUrl, Duration timeout) throws EtcdCallException {
     MemberListResponse answer =
-        call(
+        connections.call(
             clientUrl,
             timeout,
             ClusterGrpc.getMemberListMethod(),
@@ -201,7 +182,8 @@ public final class GrpcEtcdClient implements EtcdClient {
   @Override
   public void moveLeader(URI leaderUrl, long targetId, Duration timeout) throws EtcdCallException {
     var request = MoveLeaderRequest.newBuilder().setTargetID(targetId).build();
-    var _ = call(leaderUrl, timeout, MaintenanceGrpc.getMoveLeaderMethod(), request, false);
+    var _ =
+        connections.call(leaderUrl, timeout, MaintenanceGrpc.getMoveLeaderMethod(), request, false);
   }
 
   @Override
@@ -209,7 +191,8 @@ public final class GrpcEtcdClient implements EtcdClient {
       throws EtcdCallException {
     var request = MemberRemoveRequest.newBuilder().setID(memberId).build();
     try {
-      var _ = call(clientUrl, timeout, ClusterGrpc.getMemberRemoveMethod(), request, false);
+      var _ =
+          connections.call(clientUrl, timeout, ClusterGrpc.getMemberRemoveMethod(), request, false);
     } catch (EtcdCallException e) {
       e.throwUnless("etcdserver: member not found");
     }
@@ -217,14 +200,17 @@ public final class GrpcEtcdClient implements EtcdClient {
 
   @Override
   public long revision(URI clientUrl, Duration timeout) throws EtcdCallException {
-    return call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false).getHeader().getRevision();
+    return connections
+        .call(clientUrl, timeout, KVGrpc.getRangeMethod(), READ, false)
+        .getHeader()
+        .getRevision();
   }
 
   @Override
   public void compact(URI clientUrl, long revision, Duration timeout) throws EtcdCallException {
     var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
     try {
-      var _ = call(clientUrl, timeout, KVGrpc.getCompactMethod(), request, false);
+      var _ = connections.call(clientUrl, timeout, KVGrpc.getCompactMethod(), request, false);
     } catch (EtcdCallException e) {
       e.throwUnless("etcdserver: mvcc: required revision has been compacted");
     }
@@ -233,7 +219,8 @@ public final class GrpcEtcdClient implements EtcdClient {
   @Override
   public void defragment(URI clientUrl, Duration timeout) throws EtcdCallException {
     var request = DefragmentRequest.getDefaultInstance();
-    var _ = call(clientUrl, timeout, MaintenanceGrpc.getDefragmentMethod(), request, false);
+    var _ =
+        connections.call(clientUrl, timeout, MaintenanceGrpc.getDefragmentMethod(), request, false);
   }
 
   @Override
@@ -245,7 +232,7 @@ public final class GrpcEtcdClient implements EtcdClient {
             .setAlarm(AlarmRequest.Type.NOSPACE)
             .setMemberID(memberId)
             .build();
-    var _ = call(clientUrl, timeout, MaintenanceGrpc.getAlarmMethod(), request, false);
+    var _ = connections.call(clientUrl, timeout, MaintenanceGrpc.getAlarmMethod(), request, false);
   }
 
   @Override
@@ -260,73 +247,8 @@ public final class GrpcEtcdClient implements EtcdClient {
 
   @Override
   public void close() {
-    closeConnections();
+    connections.close();
     metrics.close();
-    // The executor is not closed, because it would reject the last tasks. Virtual threads end with
-    // their tasks.
-    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-  }
-
-  /**
-   * {@code first}: whether this call is the first of a round. If it gets no answer, the connection
-   * is broken.
-   */
-  private <Q, A> A call(
-      URI url, Duration timeout, MethodDescriptor<Q, A> method, Q question, boolean first)
-      throws EtcdCallException {
-    if (first) {
-      reopen(url);
-    }
-    MemberConnection connection = connection(url, timeout);
-    try {
-      return ClientCalls.blockingUnaryCall(
-          connection.channel(),
-          method,
-          CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
-          question);
-    } catch (StatusRuntimeException e) {
-      EtcdCallException failed = EtcdCallException.of(e);
-      if (!failed.failure().answered() && (first || failed.failure() != Failure.TIMEOUT)) {
-        // The next call opens a new connection. gRPC's own back-off could wait for minutes after
-        // the member has come back.
-        drop(url, connection);
-      }
-      throw failed;
-    }
-  }
-
-  private MemberConnection connection(URI url, Duration timeout) throws EtcdCallException {
-    ChannelCredentials current = credentials;
-    if (current == null) {
-      throw new EtcdCallException(
-          Failure.CREDENTIALS_MISSING, "no credentials in " + files.title(), null);
-    }
-    if (connections.size() >= MAX_CONNECTIONS) {
-      // Some belong to removed members; the others are opened again by the next call.
-      closeConnections();
-    }
-    return connections.computeIfAbsent(
-        url, u -> MemberConnection.open(u, current, timeout, loop, threads));
-  }
-
-  /**
-   * Replaces old connections. Only a new handshake shows a certificate that was renewed without a
-   * restart.
-   */
-  private void reopen(URI url) {
-    MemberConnection connection = connections.get(url);
-    if (connection != null && connection.rounds().incrementAndGet() > ROUNDS) {
-      drop(url, connection);
-    }
-  }
-
-  private void drop(URI url, MemberConnection connection) {
-    connections.remove(url, connection);
-    connection.close();
-  }
-
-  private void closeConnections() {
-    connections.forEach(this::drop);
   }
 
   /** An answer without a header has an empty one. */
