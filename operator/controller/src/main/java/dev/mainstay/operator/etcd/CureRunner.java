@@ -13,6 +13,7 @@ import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
 import dev.mainstay.operator.etcd.cure.CurePlanner;
 import dev.mainstay.operator.etcd.cure.CureStep;
 import dev.mainstay.operator.etcd.quorum.Alarm;
+import dev.mainstay.operator.kube.LoopGuard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the steps of {@link CurePlanner} for one resource. It runs in every replica and
@@ -32,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * thread and connections only during the alarm.
  */
 final class CureRunner {
-  private static final Logger LOG = LoggerFactory.getLogger(CureRunner.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /**
@@ -46,6 +44,7 @@ final class CureRunner {
   private final Function<EtcdClient, CureCalls> calls;
   private final WatchDependencies with;
   private final CurePeers peers;
+  private final LoopGuard guard = new LoopGuard("cure of a full database");
   private final long created;
   private boolean apiSeen;
   private @Nullable Long queuedSince;
@@ -82,7 +81,7 @@ final class CureRunner {
   synchronized void observed(boolean noSpace) {
     alarmed = noSpace;
     if (needed() && (thread == null || !thread.isAlive())) {
-      thread = Thread.ofVirtual().name("etcd-cure").start(this::run);
+      thread = Thread.ofVirtual().name("etcd-cure").start(() -> guard.run(this::run));
     }
   }
 
@@ -107,8 +106,6 @@ final class CureRunner {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("cure broke off; it goes on after the next round of probes");
     } finally {
       peers.forget();
       queuedSince = null;

@@ -2,16 +2,14 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.LoopGuard;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Publishes this replica's repairs during one API session, whether or not the replica leads. */
 final class JournalWriter implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -25,13 +23,10 @@ final class JournalWriter implements AutoCloseable {
   }
 
   private void repeat(Runnable publish) {
+    var guard = new LoopGuard("repair journal");
     try {
       while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
-        try {
-          publish.run();
-        } catch (RuntimeException e) {
-          LOG.atWarn().addKeyValue("error", e.toString()).log("repairs not published");
-        }
+        guard.run(publish);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
