@@ -12,6 +12,8 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.services.Events;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.MatchResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,7 +102,7 @@ class FullDatabaseCureE2E {
   @Order(1)
   void writesWorkAgainWithNoPerson() {
     // When half of the file is data, and half is old versions
-    fill(50);
+    fill(100);
     long full = System.nanoTime();
     awaitWrite("cured");
     System.out.printf(
@@ -113,7 +115,7 @@ class FullDatabaseCureE2E {
             etcdctl("get", "--prefix", "--keys-only", "filler/")
                 .lines()
                 .filter(key -> !key.isEmpty()))
-        .hasSize(50);
+        .hasSize(100);
     assertThat(cluster.nodes())
         .filteredOn(
             node ->
@@ -129,7 +131,7 @@ class FullDatabaseCureE2E {
   @Order(2)
   void tooMuchDataAndTheStopFileEachHoldTheCure() {
     // When
-    fill(200);
+    fill(1000);
 
     // Then
     awaitPages("the data itself is too large");
@@ -160,8 +162,12 @@ class FullDatabaseCureE2E {
   void diskWithNoRoomForTheCopyEndsTheCureAndHarmsNothing() {
     // Given
     follow("Stop the cure without the API, as root on any control-plane node.");
-    fill(50);
+    fill(100);
     awaitPages("has the stop file");
+    List<MatchResult> steps =
+        SmallDatabase.STEP.matcher(mainstay.replicas().page(first, "/")).results().toList();
+    // With values this large, a compaction needs as much room as the copy.
+    takeStep(steps.getFirst());
     resizeDisk("$(($(df -m --output=used " + DATA + " | tail -1) + 25))m");
     var process = cluster.faults().processes(last, "^etcd ");
 
@@ -178,16 +184,7 @@ class FullDatabaseCureE2E {
     assertThat(cluster.faults().processes(last, "^etcd ")).isEqualTo(process);
 
     // When
-    SmallDatabase.STEP
-        .matcher(mainstay.replicas().page(first, "/"))
-        .results()
-        .skip(1) // the compaction is done
-        .forEach(
-            step ->
-                database.run(
-                    step.group(1).equals("any") ? first : cluster.node(step.group(1)),
-                    "sh",
-                    step.group(2)));
+    steps.stream().skip(1).forEach(FullDatabaseCureE2E::takeStep);
 
     // Then
     awaitWrite("by-hand");
@@ -195,12 +192,17 @@ class FullDatabaseCureE2E {
     mainstay.awaitSettled(3, 1, LONG);
   }
 
-  /** Writes values of 1 MB to so many keys in turn, until etcd refuses. */
+  /** Writes values of 500 kB to so many keys in turn, until etcd refuses. */
   private static void fill(int keys) {
     String script =
-        "for i in $(seq 400); do head -c 1000000 /dev/zero | %s put filler/$((i %% %d)) 2>&1 | grep -q 'space exceeded' && exit; done; exit 1"
+        "for i in $(seq 800); do head -c 500000 /dev/zero | %s put filler/$((i %% %d)) 2>&1 | grep -q 'space exceeded' && exit; done; exit 1"
             .formatted(String.join(" ", Etcdctl.commandLine()), keys);
     cluster.exec(first, LONG, "bash", "-c", script).orThrow("fill the database");
+  }
+
+  private static void takeStep(MatchResult step) {
+    database.run(
+        step.group(1).equals("any") ? last : cluster.node(step.group(1)), "sh", step.group(2));
   }
 
   private static String etcdctl(String... command) {

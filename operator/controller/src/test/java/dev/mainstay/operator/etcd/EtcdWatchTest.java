@@ -41,6 +41,24 @@ class EtcdWatchTest {
   }
 
   @Test
+  void replicasThatCureAnExternalEtcdAreThoseOfTheControlPlane() {
+    // Given
+    EtcdTopology topology =
+        topology(
+            """
+            topology: External
+              external: {endpoints: [{url: "https://192.0.2.9"}], secretRef: {name: etcd}}
+              actions: {mode: Repair}
+            """);
+
+    // When
+    EtcdWatch watch = EtcdWatch.of(topology, nodes());
+
+    // Then
+    assertThat(watch.replicas()).isEqualTo(Map.of("cp-1", "192.0.2.1", "cp-2", "192.0.2.2"));
+  }
+
+  @Test
   void twoSpellingsOfAnAddressAreOneEndpoint() {
     // Given
     EtcdTopology topology =

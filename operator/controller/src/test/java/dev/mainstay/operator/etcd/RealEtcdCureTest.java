@@ -21,9 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Few large values are the hard case: one commit compacts them all, and etcd's sizes lag behind.
- */
+/** One replica cures three real members. {@link CureTest} has the faults and the other replicas. */
 @Timeout(400)
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)

@@ -59,8 +59,7 @@ public final class CurePlanner {
         cure.in(
             Phase.CURED,
             "The full database is cured, and etcd takes writes again. Members defragmented: %d of %d. The largest file has %d MiB."
-                .formatted(
-                    cure.sent(Call.Kind.DEFRAGMENT), facts.members().size(), largest >> 20)));
+                .formatted(cure.sent(Call.Kind.DEFRAGMENT), facts.members().size(), mib(largest))));
   }
 
   private CureStep proceed() {
@@ -109,8 +108,8 @@ public final class CurePlanner {
                     + " Delete objects or raise --quota-backend-bytes; below %d %% the cure begins again. See docs/full-database.md#the-data-is-too-large.")
                 .formatted(
                     member.title(),
-                    member.space().inUse() >> 20,
-                    member.space().quota() >> 20,
+                    mib(member.space().inUse()),
+                    mib(member.space().quota()),
                     Storage.FULL_PERCENT)));
   }
 
@@ -128,10 +127,14 @@ public final class CurePlanner {
       return fail(
           "the defragmentation of %s did not shrink its file".formatted(member.title()),
           "Check that its disk has room for a copy of %d MiB"
-              .formatted(Math.ceilDiv(member.space().inUse(), 1 << 20)));
+              .formatted(mib(member.space().inUse())));
     }
     return new CureStep.Send(
         cure.sending(call, "Defragmenting %s.".formatted(member.title())), call);
+  }
+
+  private static long mib(long bytes) {
+    return Math.ceilDiv(bytes, 1 << 20);
   }
 
   private static Call defragmentation(Reading member) {
