@@ -33,9 +33,6 @@ class FullDatabaseCureE2E {
   private static final String NAME = "cure";
   private static final long QUOTA = 100L << 20;
   private static final String DATA = "/var/lib/etcd";
-  private static final String OWN_DISK =
-      "cp -a %s/member /root; mount -t tmpfs -o size=2g none %<s; mv /root/member %<s"
-          .formatted(DATA);
 
   /** Longer than the last replica waits for its turn, and than the time between two compactions. */
   private static final Duration EVERY_TURN = Duration.ofSeconds(35);
@@ -53,9 +50,9 @@ class FullDatabaseCureE2E {
     database = new SmallDatabase(cluster);
     first = cluster.nodes().getFirst();
     last = cluster.nodes().getLast();
-    cluster.nodes().parallelStream()
-        .forEach(node -> database.setQuota(node, QUOTA, node.equals(last) ? OWN_DISK : ""));
+    cluster.nodes().parallelStream().forEach(node -> database.setQuota(node, QUOTA));
     awaitWrite("before");
+    moveDataToOwnDisk();
     mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
     mainstay.applySamples();
     follow("Turn the repairs on.");
@@ -207,6 +204,33 @@ class FullDatabaseCureE2E {
 
   private static String etcdctl(String... command) {
     return Etcdctl.run(cluster, first, command).orThrow("etcdctl " + command[0]);
+  }
+
+  /** The kubelet starts the killed member again, and its new container gets the new mount. */
+  private static void moveDataToOwnDisk() {
+    cluster.nodes().forEach(FullDatabaseCureE2E::awaitMember);
+    List<Integer> process = cluster.faults().processes(last, "^etcd ");
+    var _ = cluster.faults().signal(last, process, "STOP");
+    database.run(
+        last,
+        "sh",
+        "cp -a %s/member /root && mount -t tmpfs -o size=2g none %<s && mv /root/member %<s"
+            .formatted(DATA));
+    var _ = cluster.faults().signal(last, process, "KILL");
+    awaitMember(last);
+  }
+
+  private static void awaitMember(LabNode node) {
+    Waiting.until(
+        "etcd and the API server work on " + node.name(),
+        LONG,
+        LOOK,
+        () ->
+            Etcdctl.run(cluster, node, "endpoint", "health").exitCode() == 0
+                && cluster
+                        .exec(node, "curl", "-skf", "-m", "3", cluster.apiServer(node) + "/readyz")
+                        .exitCode()
+                    == 0);
   }
 
   private static void resizeDisk(String size) {

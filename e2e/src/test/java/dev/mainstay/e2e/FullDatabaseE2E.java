@@ -91,7 +91,7 @@ class FullDatabaseE2E {
 
   private void prepare(LabNode node) {
     database.run(node, "sh", "rm $(command -v etcdctl) $(command -v etcdutl)");
-    database.setQuota(node, QUOTA, "");
+    database.setQuota(node, QUOTA);
   }
 
   private void fillUntilWarning() {

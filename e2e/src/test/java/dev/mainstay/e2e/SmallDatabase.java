@@ -14,25 +14,21 @@ record SmallDatabase(KubeadmCluster cluster) {
   /** A step of the text page: the word after "On", and the command in the next line. */
   static final Pattern STEP = Pattern.compile("(?m)^ ?\\d+\\. On ([^ ,]+).*\\n {4}(.+)$");
 
-  /** Restarts the member. The script {@code meanwhile} runs while it is down. */
-  void setQuota(LabNode node, long bytes, String meanwhile) {
-    run(node, "sh", "cd /etc/kubernetes && mv manifests/etcd.yaml .");
-    Waiting.until(
-        "etcd on " + node.name() + " has stopped",
-        SOON,
-        LOOK,
-        () -> cluster.faults().processes(node, "^etcd ").isEmpty());
+  /**
+   * Replaces the manifest in one step. If it were missing for a moment, the kubelet would wait
+   * minutes for the API to delete the mirror pod.
+   */
+  void setQuota(LabNode node, long bytes) {
     run(
         node,
         "bash",
         """
         set -e
-        %s
         cd /etc/kubernetes
-        sed -i 's/^\\( *\\)- etcd$/&\\n\\1- --quota-backend-bytes=%d/' etcd.yaml
-        mv etcd.yaml manifests
+        sed 's/^\\( *\\)- etcd$/&\\n\\1- --quota-backend-bytes=%d/' manifests/etcd.yaml >etcd.new
+        mv etcd.new manifests/etcd.yaml
         """
-            .formatted(meanwhile, bytes));
+            .formatted(bytes));
     Waiting.until(
         "etcd on " + node.name() + " has the small quota",
         SOON,
