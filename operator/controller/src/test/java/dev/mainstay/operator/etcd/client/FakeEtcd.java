@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.client;
 
-
+import dev.mainstay.operator.etcd.client.pb.AlarmRequest;
+import dev.mainstay.operator.etcd.client.pb.AlarmResponse;
 import dev.mainstay.operator.etcd.client.pb.ClusterGrpc;
 import dev.mainstay.operator.etcd.client.pb.KVGrpc;
 import dev.mainstay.operator.etcd.client.pb.MaintenanceGrpc;
@@ -68,6 +69,11 @@ public final class FakeEtcd implements AutoCloseable {
 
   /** The server certificate of members that are started later. */
   public volatile String certificate = "server";
+
+  public volatile String version = "3.6.4";
+
+  /** In bytes; 0 if the members tell none. Their files are empty. */
+  public volatile long quota;
 
   /** Id of the leader. */
   public volatile long leader = 1;
@@ -311,6 +317,13 @@ public final class FakeEtcd implements AutoCloseable {
     }
 
     @Override
+    public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> to) {
+      String ended = "memberID:" + request.getMemberID() + " alarm:NOSPACE";
+      alarms = alarms.stream().filter(alarm -> !alarm.equals(ended)).toList();
+      answer(to, AlarmResponse.getDefaultInstance());
+    }
+
+    @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
       Mode mode = called(i, "status");
       if (mode != Mode.HANGING) {
@@ -318,7 +331,8 @@ public final class FakeEtcd implements AutoCloseable {
             to,
             StatusResponse.newBuilder()
                 .setHeader(header(i))
-                .setVersion("3.6.4")
+                .setVersion(version)
+                .setDbSizeQuota(quota)
                 .setLeader(mode == Mode.ISOLATED ? 0 : leader)
                 .setRaftTerm(term.get())
                 .setRaftAppliedIndex(100)
