@@ -165,6 +165,21 @@ class MemberRemovalTest {
     }
   }
 
+  /** kubeadm promotes the member before the kubelet registers the Node. */
+  @Test
+  void memberThatNeverHadANodeMayBeJoiningUntilItIsDead() {
+    // Given
+    var joining = new RepairedCluster(3);
+    joining.lose(3);
+
+    // When
+    String early = joining.seconds(45).notes;
+
+    // Then
+    assertThat(early).isEmpty();
+    assertThat(joining.seconds(45).notes).contains(BLOCKS, COMMAND);
+  }
+
   @Test
   void warningOutlastsANewNodeAndARestart() {
     // Given

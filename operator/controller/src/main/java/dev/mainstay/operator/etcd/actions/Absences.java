@@ -5,9 +5,11 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Counts how long each missing voter has shown no sign of life. Immutable.
@@ -18,10 +20,15 @@ import java.util.Optional;
  *
  * @param members by id, the voters that took no part in the last round
  * @param received by id of a member, the last known counters of what it got from each other one
+ * @param hadNode ids of the members that were seen with a Node
  * @param nanos of the last round
  */
-record Absences(Map<Long, Absence> members, Map<Long, Map<Long, Long>> received, long nanos) {
-  static final Absences NONE = new Absences(Map.of(), Map.of(), 0);
+record Absences(
+    Map<Long, Absence> members,
+    Map<Long, Map<Long, Long>> received,
+    Set<Long> hadNode,
+    long nanos) {
+  static final Absences NONE = new Absences(Map.of(), Map.of(), Set.of(), 0);
 
   /**
    * Longer than a restart of etcd. The deleted Node, not this time, says that it will not return.
@@ -49,6 +56,7 @@ record Absences(Map<Long, Absence> members, Map<Long, Map<Long, Long>> received,
   Absences next(Situation seen) {
     Map<Long, Absence> absent = new HashMap<>();
     Map<Long, Map<Long, Long>> counters = new HashMap<>();
+    Set<Long> withNode = new HashSet<>();
     for (Finding member : seen.view().latest().findings()) {
       long id = member.member().id();
       Reading reading = pages(seen).get(id);
@@ -57,11 +65,15 @@ record Absences(Map<Long, Absence> members, Map<Long, Map<Long, Long>> received,
           reading == null
               ? received.getOrDefault(id, Map.of())
               : reading.page().traffic().received());
+      if (member.node() != null || hadNode.contains(id)) {
+        withNode.add(id);
+      }
       if (!member.good() && !member.member().learner()) {
         absent.put(id, next(seen, member));
       }
     }
-    return new Absences(Map.copyOf(absent), Map.copyOf(counters), seen.seen().nanos());
+    return new Absences(
+        Map.copyOf(absent), Map.copyOf(counters), Set.copyOf(withNode), seen.seen().nanos());
   }
 
   private Absence next(Situation seen, Finding member) {
@@ -74,8 +86,10 @@ record Absences(Map<Long, Absence> members, Map<Long, Map<Long, Long>> received,
       // The time in which this process stood still does not count.
       silent = silent.plusNanos(Math.min(seen.seen().nanos() - nanos, 2 * seen.fresh().toNanos()));
     }
-    return new Absence(
-        silent, before.nodeLost() || (member.node() == null && seen.view().latest().nodesKnown()));
+    boolean noNode = member.node() == null && seen.view().latest().nodesKnown();
+    // kubeadm promotes a member before its Node exists.
+    boolean joining = !hadNode.contains(member.member().id()) && silent.compareTo(DEAD_AFTER) < 0;
+    return new Absence(silent, before.nodeLost() || (noNode && !joining));
   }
 
   /** Why the member is not proven dead. {@code seen} may be one round newer than this record. */

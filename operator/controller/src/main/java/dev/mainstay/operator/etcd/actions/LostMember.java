@@ -54,14 +54,10 @@ record LostMember(RepairFacts facts, Finding member) {
         .or(() -> facts.memory().absences().doubt(facts.seen(), member));
   }
 
+  /** An early join may leave no trace here: its etcd crashes before it sends anything. */
   String task() {
-    return "Removal of member %s, whose Node was deleted.%s"
-        .formatted(
-            name(),
-            member.node() == null
-                ? ""
-                : " The new Node %s joined too early: after the removal, run kubeadm reset there, delete that Node, and join again."
-                    .formatted(member.node()));
+    return "Removal of member %s, whose Node was deleted. A machine that tried to join before the removal needs kubeadm reset and a new join."
+        .formatted(name());
   }
 
   Note note() {
