@@ -15,12 +15,16 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Follows {@code docs/replace-node.md} in the mode Repair, with the old name and address. */
 @RequiresDocker
 @Tag("whole")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplaceNodeE2E {
   private static Mainstay mainstay;
   private static KubeadmCluster cluster;
@@ -40,6 +44,7 @@ class ReplaceNodeE2E {
   }
 
   @Test
+  @Order(1)
   void joinWorksAfterMainstayHasRemovedTheMember() {
     // Given
     LabNode lost = mainstay.etcdLeader();
@@ -64,6 +69,7 @@ class ReplaceNodeE2E {
   }
 
   @Test
+  @Order(3)
   void earlyJoinWorksAfterTheResetThatTheResourceAsksFor() {
     // Given: the pause keeps the join early, however slow this machine is
     patch("{\"paused\":true}");
@@ -85,6 +91,8 @@ class ReplaceNodeE2E {
     // Then
     assertThat(refused.stdout()).contains("[check-etcd]").doesNotContain("[kubelet-start]");
     assertThat(forced.exitCode()).as(forced.stdout()).isNotZero();
+    awaitWarning("run kubeadm reset");
+    registerNode(machine);
     awaitWarning("run kubeadm reset there, delete that Node, wait for the removal, and join again");
     assertThat(mainstay.etcd().at("/status/members")).hasSize(3);
 
@@ -100,6 +108,7 @@ class ReplaceNodeE2E {
   }
 
   @Test
+  @Order(2)
   void leadershipLeavesACordonedNode() {
     // Given
     LabNode leader = mainstay.etcdLeader();
@@ -118,6 +127,21 @@ class ReplaceNodeE2E {
   @AfterAll
   static void remove() {
     KubeadmCluster.remove("replace");
+  }
+
+  /**
+   * Plays a kubelet that uses the cluster's endpoint. That of 1.34 waits for its own API server.
+   */
+  private static void registerNode(LabNode machine) {
+    String script =
+        """
+        kubectl get node %1$s || kubectl create -f - <<END
+        {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%1$s"},
+         "status": {"addresses": [{"type": "InternalIP", "address": "%2$s"}]}}
+        END
+        """
+            .formatted(machine.name(), machine.address());
+    cluster.exec(cluster.liveControlPlaneNode(), "sh", "-c", script).orThrow("creating the Node");
   }
 
   private static void awaitThreeNodes() {
