@@ -1,6 +1,5 @@
 package dev.mainstay.e2e.chaos;
 
-
 /**
  * What one process of Mainstay uses at one moment.
  *
