@@ -17,8 +17,8 @@ import dev.mainstay.operator.pool.cluster.PoolResources;
 import dev.mainstay.operator.pool.cluster.PoolSettings;
 import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.ConfigPlanner;
-import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.report.Holding;
@@ -95,7 +95,8 @@ final class PoolReconciler implements AutoCloseable {
     List<Pool> pools = configMaps.read(resources.list());
     pods.read();
     Cluster cluster = reader.read(pools);
-    List<Offer> offers = PoolPolicy.offers(agents.watch(PoolNodes.of(pools, cluster)), cluster);
+    List<PoolCapacity> offers =
+        PoolPolicy.offers(agents.watch(PoolNodes.of(pools, cluster)), cluster);
     var listing = services.list(pools.stream().flatMap(p -> p.ledger().leases().stream()).toList());
     Map<Request, Service> served = new LinkedHashMap<>();
     listing.served().forEach(service -> served.put(Request.of(service), service));
@@ -105,7 +106,7 @@ final class PoolReconciler implements AutoCloseable {
     var planner = new ConfigPlanner(pools, cluster);
     List<PoolState> states = new ArrayList<>();
     Map<String, KubernetesClientException> failures = new HashMap<>();
-    for (Offer offer : offers) {
+    for (PoolCapacity offer : offers) {
       try {
         states.add(apply(offer, assignments, planner, cluster));
       } catch (KubernetesClientException e) {
@@ -120,7 +121,7 @@ final class PoolReconciler implements AutoCloseable {
   }
 
   private PoolState apply(
-      Offer offer, Assignments assignments, ConfigPlanner planner, Cluster cluster) {
+      PoolCapacity offer, Assignments assignments, ConfigPlanner planner, Cluster cluster) {
     Pool pool = offer.pool();
     var users = assignments.users(pool);
     Optional<PoolConfig> next = Optional.empty();

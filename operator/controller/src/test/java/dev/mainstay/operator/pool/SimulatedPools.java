@@ -11,8 +11,8 @@ import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.ConfigPlanner;
 import dev.mainstay.operator.pool.plan.Ledger;
-import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.plan.Problem;
@@ -114,7 +114,7 @@ public final class SimulatedPools {
   /** Returns whether anything was written. */
   public boolean round() {
     Map<String, Pool> before = Map.copyOf(pools);
-    List<Offer> offers = offers();
+    List<PoolCapacity> offers = offers();
     List<Request> requests = services.values().stream().map(Request::of).toList();
     Assignments assignments = Allocator.of(offers, requests, strangers);
     var planner = new ConfigPlanner(List.copyOf(pools.values()), around.cluster());
@@ -134,7 +134,7 @@ public final class SimulatedPools {
     return written;
   }
 
-  public Offer offer(String pool) {
+  public PoolCapacity offer(String pool) {
     return offers().stream().filter(o -> o.pool().name().equals(pool)).findFirst().orElseThrow();
   }
 
@@ -163,13 +163,13 @@ public final class SimulatedPools {
     return (assigned.getReason() + " " + address(service)).strip();
   }
 
-  private List<Offer> offers() {
+  private List<PoolCapacity> offers() {
     Cluster cluster = around.cluster();
     List<PoolNodes> nodes = PoolNodes.of(List.copyOf(pools.values()), cluster);
     return PoolPolicy.offers(nodes.stream().map(around::withReports).toList(), cluster);
   }
 
-  private void apply(Offer offer, Assignments assignments, ConfigPlanner planner) {
+  private void apply(PoolCapacity offer, Assignments assignments, ConfigPlanner planner) {
     Pool pool = offer.pool();
     var users = assignments.users(pool);
     if (pool.deleted() && users.isEmpty()) {

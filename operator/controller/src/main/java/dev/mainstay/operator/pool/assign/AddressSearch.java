@@ -1,8 +1,8 @@
 package dev.mainstay.operator.pool.assign;
 
 import dev.mainstay.operator.pool.plan.AddressMistakes;
-import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Finds an address for a Service, and grants it. Each method returns why that is not possible. */
 final class AddressSearch {
-  private final List<Offer> offers;
+  private final List<PoolCapacity> offers;
   private final Grants grants;
   private final Map<IpAddress, String> strangers;
   private final Map<IpAddress, List<Request>> shown;
@@ -30,14 +30,14 @@ final class AddressSearch {
    * @param shown by address, the served Services that have it in their status
    */
   AddressSearch(
-      List<Offer> offers,
+      List<PoolCapacity> offers,
       Grants grants,
       Map<IpAddress, String> strangers,
       Map<IpAddress, List<Request>> shown) {
     this.offers =
         offers.stream()
             .sorted(
-                Comparator.<Offer, Boolean>comparing(o -> o.pool().borrows())
+                Comparator.<PoolCapacity, Boolean>comparing(o -> o.pool().borrows())
                     .thenComparing(o -> o.pool().name()))
             .toList();
     this.grants = grants;
@@ -77,7 +77,7 @@ final class AddressSearch {
   }
 
   /** Of two pools that overlap, only one works. */
-  private Optional<Offer> listing(Request service, IpAddress address) {
+  private Optional<PoolCapacity> listing(Request service, IpAddress address) {
     return offers.stream()
         .filter(offer -> service.wish().allows(offer.pool()) && offer.listed().contains(address))
         .min(Comparator.comparing(offer -> offer.problem().isPresent()));
@@ -114,7 +114,7 @@ final class AddressSearch {
 
   private Optional<Problem> any(Request service, Family family) {
     List<Problem> problems = new ArrayList<>();
-    for (Offer offer : offers) {
+    for (PoolCapacity offer : offers) {
       Wish wish = service.wish();
       boolean asked =
           wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
@@ -134,7 +134,7 @@ final class AddressSearch {
   }
 
   /** A pool whose addresses cannot be read may be the one that is meant. */
-  private static boolean fits(Request service, Offer offer, Family family) {
+  private static boolean fits(Request service, PoolCapacity offer, Family family) {
     if (!offer.listed().isEmpty()) {
       return offer.listed().stream().anyMatch(address -> address.family() == family);
     }
@@ -158,7 +158,7 @@ final class AddressSearch {
                 + ".");
   }
 
-  private Optional<Problem> from(Request service, Offer offer, Family family) {
+  private Optional<Problem> from(Request service, PoolCapacity offer, Family family) {
     Stream<IpAddress> usable = offer.usable().stream().filter(a -> a.family() == family);
     if (offer.pool().borrows()) {
       List<Grant> all = usable.map(address -> new Grant(service, offer, address)).toList();
@@ -189,7 +189,7 @@ final class AddressSearch {
   }
 
   private Optional<Problem> take(Grant wanted) {
-    Offer offer = wanted.offer();
+    PoolCapacity offer = wanted.offer();
     Optional<Problem> problem =
         closed(wanted.service(), offer, wanted.address().family())
             .or(
@@ -204,7 +204,7 @@ final class AddressSearch {
     return problem;
   }
 
-  private static Optional<Problem> closed(Request service, Offer offer, Family family) {
+  private static Optional<Problem> closed(Request service, PoolCapacity offer, Family family) {
     if (!offer.pool().spec().admits(service.namespace())) {
       return problem(
           PoolReason.NAMESPACE_NOT_ALLOWED,
@@ -216,7 +216,7 @@ final class AddressSearch {
         : notReady(offer);
   }
 
-  private static Optional<Problem> notReady(Offer offer) {
+  private static Optional<Problem> notReady(PoolCapacity offer) {
     Pool pool = offer.pool();
     String otherwise =
         pool.deleted()

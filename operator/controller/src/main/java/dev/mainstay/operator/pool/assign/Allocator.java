@@ -1,7 +1,7 @@
 package dev.mainstay.operator.pool.assign;
 
 import dev.mainstay.operator.pool.plan.Ledger.Lease;
-import dev.mainstay.operator.pool.plan.Offer;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -20,14 +20,15 @@ import java.util.stream.Stream;
  * those that ask for a certain one, so a Service without a wish takes nothing from the others.
  */
 public final class Allocator {
-  private final List<Offer> offers;
+  private final List<PoolCapacity> offers;
   private final List<Request> services;
   private final Grants grants = new Grants();
   private final AddressSearch search;
 
   private record Claim(Request service, Family family) {}
 
-  private Allocator(List<Offer> offers, List<Request> services, Map<IpAddress, String> strangers) {
+  private Allocator(
+      List<PoolCapacity> offers, List<Request> services, Map<IpAddress, String> strangers) {
     this.offers = offers;
     this.services = services;
     Map<IpAddress, List<Request>> shown = new HashMap<>();
@@ -44,7 +45,7 @@ public final class Allocator {
    * @param strangers by address, a Service of another load balancer that has it
    */
   public static Assignments of(
-      List<Offer> offers, List<Request> services, Map<IpAddress, String> strangers) {
+      List<PoolCapacity> offers, List<Request> services, Map<IpAddress, String> strangers) {
     var allocator = new Allocator(offers, services, strangers);
     allocator.leased().forEach(allocator::keep);
     allocator.remembered().forEach(allocator::keep);
@@ -57,7 +58,7 @@ public final class Allocator {
     Map<String, Request> byUid = services.stream().collect(Collectors.toMap(Request::uid, s -> s));
     List<Grant> unchanged = new ArrayList<>();
     List<Grant> edited = new ArrayList<>();
-    for (Offer offer : offers) {
+    for (PoolCapacity offer : offers) {
       for (Lease lease : offer.pool().ledger().leases()) {
         Request service = byUid.get(lease.uid());
         if (service != null) {

@@ -2,8 +2,8 @@ package dev.mainstay.operator.pool.assign;
 
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.pool.plan.Ledger.Lease;
-import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
@@ -40,7 +40,7 @@ public record Assignments(List<Grant> grants, Map<String, Problem> refusals) {
                 Collectors.mapping(Grant::service, Collectors.toList())));
   }
 
-  public Ledger ledger(Offer offer) {
+  public Ledger ledger(PoolCapacity offer) {
     Pool pool = offer.pool();
     List<Lease> leases = in(pool).map(Grant::lease).toList();
     return pool.ledger().next(pool.spec(), leases, offer.listed());

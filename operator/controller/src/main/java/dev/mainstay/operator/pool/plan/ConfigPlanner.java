@@ -31,7 +31,7 @@ public final class ConfigPlanner {
     pools.forEach(pool -> pool.instances().forEach(instance -> stored.add(instance.routerId())));
   }
 
-  public PoolConfig next(Offer offer, PoolSlot slot, List<PoolConfig.Use> uses) {
+  public PoolConfig next(PoolCapacity offer, PoolSlot slot, List<PoolConfig.Use> uses) {
     PoolNodes nodes = offer.nodes();
     int interval = timing(nodes).advertisementMillis();
     if (offer.pool().borrows()) {

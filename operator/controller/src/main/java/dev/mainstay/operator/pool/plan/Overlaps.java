@@ -21,12 +21,16 @@ final class Overlaps {
    * @param all the pools
    */
   static Map<IpAddress, String> of(
-      PoolNodes nodes, List<IpAddress> listed, List<Offer> older, List<Pool> all, Cluster cluster) {
+      PoolNodes nodes,
+      List<IpAddress> listed,
+      List<PoolCapacity> older,
+      List<Pool> all,
+      Cluster cluster) {
     Pool pool = nodes.pool();
     Map<IpAddress, String> owners = new HashMap<>();
     // An edit of an older pool takes nothing from a pool that has the address already.
     Set<IpAddress> owned = pool.owned();
-    for (Offer offer : older) {
+    for (PoolCapacity offer : older) {
       offer.listed().stream()
           .filter(address -> !owned.contains(address))
           .forEach(address -> owners.putIfAbsent(address, "belongs to " + offer.pool().subject()));

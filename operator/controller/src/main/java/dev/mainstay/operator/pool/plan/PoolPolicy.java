@@ -31,7 +31,7 @@ public final class PoolPolicy {
 
   private final List<Pool> pools;
   private final Cluster cluster;
-  private final List<Offer> offers = new ArrayList<>();
+  private final List<PoolCapacity> offers = new ArrayList<>();
 
   private PoolPolicy(List<Pool> pools, Cluster cluster) {
     this.pools = pools;
@@ -39,7 +39,7 @@ public final class PoolPolicy {
   }
 
   /** {@code all}: oldest pool first, which wins if two want the same. */
-  public static List<Offer> offers(List<PoolNodes> all, Cluster cluster) {
+  public static List<PoolCapacity> offers(List<PoolNodes> all, Cluster cluster) {
     var policy = new PoolPolicy(all.stream().map(PoolNodes::pool).toList(), cluster);
     for (PoolNodes nodes : all) {
       policy.offers.add(nodes.pool().borrows() ? policy.borrowed(nodes) : policy.ranges(nodes));
@@ -47,7 +47,7 @@ public final class PoolPolicy {
     return List.copyOf(policy.offers);
   }
 
-  private Offer ranges(PoolNodes nodes) {
+  private PoolCapacity ranges(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Ranges ranges = Ranges.of(pool.spec().addresses());
     // A prefix may end with the broadcast address of the nodes' subnet, or begin with that of its
@@ -92,10 +92,10 @@ public final class PoolPolicy {
     List<IpAddress> prepared = Stream.concat(working.stream(), kept).distinct().toList();
     // The nodes look for foreign owners while they join.
     List<IpAddress> usable = pool.speakers().isEmpty() ? List.of() : working;
-    return new Offer(nodes, listed, prepared, usable, problem, Optional.empty(), keeps);
+    return new PoolCapacity(nodes, listed, prepared, usable, problem, Optional.empty(), keeps);
   }
 
-  private Offer borrowed(PoolNodes nodes) {
+  private PoolCapacity borrowed(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Optional<ControlPlaneEndpoint> found = cluster.endpoint(pool);
     if (found.isEmpty()) {
@@ -106,7 +106,7 @@ public final class PoolPolicy {
               "spec.controlPlaneEndpoint names %s, and there is no such ControlPlaneEndpoint."
                       .formatted(pool.spec().controlPlaneEndpoint())
                   + " Name one of: kubectl get controlplaneendpoints");
-      return new Offer(
+      return new PoolCapacity(
           nodes,
           List.of(),
           List.of(),
@@ -134,7 +134,7 @@ public final class PoolPolicy {
                 .filter(vip -> vip.holder() != null)
                 .map(VirtualIPStatus::address)
                 .toList());
-    return new Offer(
+    return new PoolCapacity(
         nodes,
         listed,
         List.of(),

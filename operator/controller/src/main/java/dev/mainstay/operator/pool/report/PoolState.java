@@ -2,8 +2,8 @@ package dev.mainstay.operator.pool.report;
 
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
 import dev.mainstay.operator.pool.assign.Request;
-import dev.mainstay.operator.pool.plan.Offer;
 import dev.mainstay.operator.pool.plan.Pool;
+import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param replacing whether pods run an old template
  */
 public record PoolState(
-    Offer offer,
+    PoolCapacity offer,
     SortedMap<IpAddress, List<Request>> users,
     List<Holding> holdings,
     Optional<PoolConfig> next,

@@ -68,7 +68,7 @@ class PoolPolicyTest {
     cause.accept(sim);
 
     // When
-    Offer offer = sim.pool("lan", spec).settle().offer("lan");
+    PoolCapacity offer = sim.pool("lan", spec).settle().offer("lan");
 
     // Then
     assertThat(offer.problem().orElseThrow().reason().text()).isEqualTo(reason);
@@ -94,7 +94,7 @@ class PoolPolicyTest {
   @Test
   void newPoolOffersNothingUntilItHasSpeakers() {
     // When
-    Offer offer = sim.pool("lan", RANGE).offer("lan");
+    PoolCapacity offer = sim.pool("lan", RANGE).offer("lan");
 
     // Then
     assertThat(offer.problem()).isEmpty();
@@ -169,7 +169,7 @@ class PoolPolicyTest {
     // Given
     sim.around.serveVirtualIp("192.0.2.100");
     sim.around.silent.add("n3");
-    Offer unchecked = sim.pool("api", BORROWED).settle().offer("api");
+    PoolCapacity unchecked = sim.pool("api", BORROWED).settle().offer("api");
 
     // When
     sim.around.silent.clear();

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param keeps whether a Service that has an address keeps it. It does not if that would endanger
  *     the API
  */
-public record Offer(
+public record PoolCapacity(
     PoolNodes nodes,
     List<IpAddress> listed,
     List<IpAddress> prepared,
