@@ -1,8 +1,8 @@
 package dev.mainstay.operator.pool;
 
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.pool.assign.AddressRequest;
 import dev.mainstay.operator.pool.assign.Request;
-import dev.mainstay.operator.pool.assign.Wish;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
@@ -40,8 +40,8 @@ public final class Services {
       switch (key) {
         case "namespace" -> service.getMetadata().setNamespace(value);
         case "address" -> annotations.put(Labels.ADDRESSES, value);
-        case "pool" -> annotations.put(Wish.POOL, value);
-        case "key" -> annotations.put(Wish.SHARING_KEY, value);
+        case "pool" -> annotations.put(AddressRequest.POOL, value);
+        case "key" -> annotations.put(AddressRequest.SHARING_KEY, value);
         case "loadBalancerIP" -> spec.setLoadBalancerIP(value);
         case "ports" -> spec.setPorts(Stream.of(value.split(",", -1)).map(Services::port).toList());
         case "local" -> {

@@ -47,7 +47,7 @@ final class AddressSearch {
 
   /** The address that another load balancer gave it, unless it asks for something else. */
   Optional<IpAddress> inherited(Request service, Family family) {
-    Wish wish = service.wish();
+    AddressRequest wish = service.wish();
     return service
         .shown(family)
         .filter(address -> !service.ours() && wish.address(family).orElse(address).equals(address))
@@ -55,7 +55,7 @@ final class AddressSearch {
   }
 
   Optional<Problem> grant(Request service, Family family) {
-    Wish wish = service.wish();
+    AddressRequest wish = service.wish();
     if (wish.mistake().isPresent()) {
       return wish.mistake().map(text -> new Problem(PoolReason.INVALID_REQUEST, text));
     }
@@ -84,7 +84,7 @@ final class AddressSearch {
   }
 
   private static Optional<Problem> unlisted(Request service, IpAddress address) {
-    Wish wish = service.wish();
+    AddressRequest wish = service.wish();
     String pool =
         wish.pool().given()
             ? "AddressPool " + wish.pool().value() + " lacks"
@@ -97,7 +97,7 @@ final class AddressSearch {
             : "its status has %s from another load balancer, and %s it. Add it to a pool to keep it,"
                     .formatted(address, pool)
                 + " or ask for a new address by naming a pool in the annotation "
-                + Wish.POOL
+                + AddressRequest.POOL
                 + ".");
   }
 
@@ -115,7 +115,7 @@ final class AddressSearch {
   private Optional<Problem> any(Request service, Family family) {
     List<Problem> problems = new ArrayList<>();
     for (PoolCapacity offer : offers) {
-      Wish wish = service.wish();
+      AddressRequest wish = service.wish();
       boolean asked =
           wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
       if (asked && fits(service, offer, family)) {
@@ -154,7 +154,7 @@ final class AddressSearch {
             : "no AddressPool with autoAssign has %s. Create one (docs/services.md), or name a pool"
                     .formatted(addresses)
                 + " in the annotation "
-                + Wish.POOL
+                + AddressRequest.POOL
                 + ".");
   }
 
@@ -184,7 +184,7 @@ final class AddressSearch {
                     "%s has no free %s address. Add some to its spec.addresses, delete a Service, or share"
                             .formatted(offer.pool().subject(), family.label())
                         + " an address by the annotation "
-                        + Wish.SHARING_KEY
+                        + AddressRequest.SHARING_KEY
                         + "."));
   }
 

@@ -32,7 +32,7 @@ public record Request(
     List<ServicePort> ports,
     Optional<Integer> healthPort,
     Map<String, String> selector,
-    Wish wish,
+    AddressRequest wish,
     List<IpAddress> shown,
     boolean ours) {
   public static final String CLASS = "mainstay.dev/vrrp";
@@ -68,7 +68,7 @@ public record Request(
         Optional.ofNullable(spec.getHealthCheckNodePort())
             .filter(_ -> "Local".equals(spec.getExternalTrafficPolicy())),
         new TreeMap<>(Objects.requireNonNullElse(spec.getSelector(), Map.of())),
-        Wish.of(service, families),
+        AddressRequest.of(service, families),
         shown(service),
         // A Service has this condition exactly while it has an address from Mainstay.
         conditions(service).anyMatch(c -> ConditionType.ADDRESS_HELD.text().equals(c.getType())));

@@ -25,7 +25,8 @@ final class Sharing {
   private static Optional<Problem> onEndpoint(Grant wanted, ReservedPorts reserved) {
     String address =
         "%s, the API's address in %s".formatted(wanted.address(), wanted.offer().pool().subject());
-    String otherwise = "or ask for a pool with a range by the annotation " + Wish.POOL + ".";
+    String otherwise =
+        "or ask for a pool with a range by the annotation " + AddressRequest.POOL + ".";
     if (wanted.service().local()) {
       return problem(
           PoolReason.TRAFFIC_POLICY,
@@ -58,7 +59,7 @@ final class Sharing {
       return problem(
           PoolReason.ADDRESS_TAKEN,
           "%s. Ask for another address, or give both Services the same annotation %s to share it."
-              .formatted(taken, Wish.SHARING_KEY));
+              .formatted(taken, AddressRequest.SHARING_KEY));
     }
     // One node holds the address for all of them, so it needs a pod of each.
     boolean samePods = !service.selector().isEmpty() && service.selector().equals(user.selector());

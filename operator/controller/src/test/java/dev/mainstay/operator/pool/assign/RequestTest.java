@@ -53,7 +53,7 @@ class RequestTest {
       })
   void poolAndKeyAreAlsoReadInTheWordsOfMetalLb(String words) {
     assertThat(wish(words))
-        .extracting(w -> w.pool().value(), Wish::sharingKey)
+        .extracting(w -> w.pool().value(), AddressRequest::sharingKey)
         .containsExactly("lan", "k");
   }
 
@@ -90,7 +90,7 @@ class RequestTest {
           """)
   void mistakeNamesTheFieldAndLeavesNoAddress(String text, String message) {
     // When
-    Wish wish = wish("address=" + text);
+    AddressRequest wish = wish("address=" + text);
 
     // Then
     assertThat(wish.mistake().orElse(""))
@@ -98,7 +98,7 @@ class RequestTest {
     assertThat(wish.addresses()).isEmpty();
   }
 
-  private static Wish wish(String words) {
+  private static AddressRequest wish(String words) {
     return Request.of(Services.of("web", words)).wish();
   }
 }

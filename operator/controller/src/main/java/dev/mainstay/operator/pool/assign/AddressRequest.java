@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param addresses at most one of each family
  * @param mistake why its addresses cannot be read
  */
-public record Wish(
+public record AddressRequest(
     List<IpAddress> addresses,
     Field asked,
     Field pool,
@@ -44,7 +44,7 @@ public record Wish(
     }
   }
 
-  static Wish of(Service service, List<Family> families) {
+  static AddressRequest of(Service service, List<Family> families) {
     String old = Objects.requireNonNullElse(service.getSpec().getLoadBalancerIP(), "").strip();
     Field asked =
         annotation(service, Labels.ADDRESSES, "loadBalancerIPs")
@@ -53,7 +53,7 @@ public record Wish(
     List<String> texts = asked.given() ? List.of(asked.value().split("\\s*,\\s*", -1)) : List.of();
     List<IpAddress> addresses = IpAddress.parseAll(texts);
     Optional<String> mistake = mistake(texts, addresses, families).map(why -> asked + " " + why);
-    return new Wish(
+    return new AddressRequest(
         mistake.isEmpty() ? addresses : List.of(),
         asked,
         annotation(service, POOL, "address-pool").orElse(Field.NONE),
