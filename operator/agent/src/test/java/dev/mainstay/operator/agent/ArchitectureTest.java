@@ -30,7 +30,7 @@ class ArchitectureTest {
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
-          Duty Fitness Ownership Standing FilterTable Interfaces NftFamily\
+          AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily\
           """
               .split("\\s"));
 

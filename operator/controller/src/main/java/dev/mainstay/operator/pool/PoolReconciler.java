@@ -21,11 +21,11 @@ import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
-import dev.mainstay.operator.pool.report.Holding;
+import dev.mainstay.operator.pool.report.Debounce;
+import dev.mainstay.operator.pool.report.HolderStatus;
 import dev.mainstay.operator.pool.report.PoolState;
 import dev.mainstay.operator.pool.report.PoolStatusFactory;
 import dev.mainstay.operator.pool.report.ServiceUpdate;
-import dev.mainstay.operator.pool.report.Settling;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -63,7 +63,7 @@ final class PoolReconciler implements AutoCloseable {
   private final ClusterReader reader;
   private final PoolConfigMaps configMaps;
   private final PoolPods pods;
-  private final Map<String, Settling> settling = new HashMap<>();
+  private final Map<String, Debounce> settling = new HashMap<>();
 
   /** {@code onChange}: called when another round is due. */
   PoolReconciler(
@@ -136,13 +136,13 @@ final class PoolReconciler implements AutoCloseable {
       pods.announce(offer.nodes(), next.get());
       replacing = pods.update(offer.nodes(), slot);
     }
-    List<Holding> seen =
+    List<HolderStatus> seen =
         users.keySet().stream()
-            .map(address -> Holding.of(offer.nodes(), address, cluster))
+            .map(address -> HolderStatus.of(offer.nodes(), address, cluster))
             .toList();
-    List<Holding> holdings =
+    List<HolderStatus> holdings =
         settling
-            .computeIfAbsent(pool.name(), _ -> new Settling())
+            .computeIfAbsent(pool.name(), _ -> new Debounce())
             .next(pool, seen, on.nanos().getAsLong());
     return new PoolState(offer, users, holdings, next, replacing);
   }
@@ -153,7 +153,7 @@ final class PoolReconciler implements AutoCloseable {
       Assignments assignments,
       List<PoolState> states,
       Set<String> failed) {
-    Map<IpAddress, Holding> holdings = new HashMap<>();
+    Map<IpAddress, HolderStatus> holdings = new HashMap<>();
     states.forEach(state -> state.holdings().forEach(h -> holdings.put(h.address(), h)));
     boolean done = true;
     for (var entry : served.entrySet()) {

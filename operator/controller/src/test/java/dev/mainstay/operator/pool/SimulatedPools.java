@@ -16,11 +16,11 @@ import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.plan.Problem;
-import dev.mainstay.operator.pool.report.Holding;
+import dev.mainstay.operator.pool.report.Debounce;
+import dev.mainstay.operator.pool.report.HolderStatus;
 import dev.mainstay.operator.pool.report.PoolState;
 import dev.mainstay.operator.pool.report.PoolStatusFactory;
 import dev.mainstay.operator.pool.report.ServiceUpdate;
-import dev.mainstay.operator.pool.report.Settling;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.status.ConditionType;
@@ -60,7 +60,7 @@ public final class SimulatedPools {
   /** Name of the Service and reason, for each Event so far. */
   public final List<String> events = new ArrayList<>();
 
-  private final Map<String, Settling> settling = new HashMap<>();
+  private final Map<String, Debounce> settling = new HashMap<>();
 
   /** Creates or edits a pool. {@code fields}: of its spec, as a YAML flow. */
   public SimulatedPools pool(String name, String fields) {
@@ -120,7 +120,7 @@ public final class SimulatedPools {
     var planner = new ConfigPlanner(List.copyOf(pools.values()), around.cluster());
     states.clear();
     offers.forEach(offer -> apply(offer, assignments, planner));
-    Map<IpAddress, Holding> holdings = new HashMap<>();
+    Map<IpAddress, HolderStatus> holdings = new HashMap<>();
     states.values().forEach(state -> state.holdings().forEach(h -> holdings.put(h.address(), h)));
     boolean written = !before.equals(pools);
     for (Request request : requests) {
@@ -178,10 +178,12 @@ public final class SimulatedPools {
     }
     Optional<PoolConfig> next =
         offer.nodes().slot().map(slot -> planner.next(offer, slot, assignments.uses(pool)));
-    List<Holding> seen =
-        users.keySet().stream().map(a -> Holding.of(offer.nodes(), a, around.cluster())).toList();
-    List<Holding> told =
-        settling.computeIfAbsent(pool.name(), _ -> new Settling()).next(pool, seen, time.nanos());
+    List<HolderStatus> seen =
+        users.keySet().stream()
+            .map(a -> HolderStatus.of(offer.nodes(), a, around.cluster()))
+            .toList();
+    List<HolderStatus> told =
+        settling.computeIfAbsent(pool.name(), _ -> new Debounce()).next(pool, seen, time.nanos());
     var state = new PoolState(offer, users, told, next, false);
     var status = Optional.of(PoolStatusFactory.of(state, 1, "mainstay-system", time));
     states.put(pool.name(), state);

@@ -36,7 +36,7 @@ final class ArpCheck {
   private final Map<IpAddress, Set<String>> peers = new HashMap<>();
 
   private List<Instance> instances = List.of();
-  private List<Duty> asked = List.of();
+  private List<AssignedAddress> asked = List.of();
   private long askedAt;
   private String problem = "";
 
@@ -64,8 +64,8 @@ final class ArpCheck {
   }
 
   /** After a change of the instances, each address is checked again. */
-  void watch(List<Duty> duties) {
-    List<Instance> now = duties.stream().map(Duty::instance).toList();
+  void watch(List<AssignedAddress> duties) {
+    List<Instance> now = duties.stream().map(AssignedAddress::instance).toList();
     if (!now.equals(instances)) {
       instances = now;
       asked = List.of();
@@ -75,7 +75,7 @@ final class ArpCheck {
   }
 
   /** Begins a check of the first addresses, unless one is under way. */
-  void ask(List<Duty> due, List<Link> links) {
+  void ask(List<AssignedAddress> due, List<Link> links) {
     if (awaitsReplies()) {
       return;
     }
@@ -84,9 +84,9 @@ final class ArpCheck {
       return;
     }
     var _ = arp.replies(); // the buffer is full of old frames
-    List<Duty> duties = new ArrayList<>();
+    List<AssignedAddress> duties = new ArrayList<>();
     Set<IpAddress> probed = new HashSet<>();
-    for (Duty duty : due) {
+    for (AssignedAddress duty : due) {
       try {
         if (duties.size() < AT_ONCE) {
           probe(duty, links, probed);
@@ -100,7 +100,8 @@ final class ArpCheck {
     askedAt = time.millis();
   }
 
-  private void probe(Duty duty, List<Link> links, Set<IpAddress> probed) throws IOException {
+  private void probe(AssignedAddress duty, List<Link> links, Set<IpAddress> probed)
+      throws IOException {
     String mac = duty.link(links).map(Link::mac).orElse("");
     // Nobody asks on an interface without a hardware address.
     for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(duty)) {
@@ -111,11 +112,11 @@ final class ArpCheck {
     }
   }
 
-  private static List<IpAddress> targets(Duty duty) {
+  private static List<IpAddress> targets(AssignedAddress duty) {
     return Stream.concat(sources(duty), Stream.of(duty.address())).toList();
   }
 
-  private static Stream<IpAddress> sources(Duty duty) {
+  private static Stream<IpAddress> sources(AssignedAddress duty) {
     return duty.instance().seats().stream().filter(s -> !s.equals(duty.seat())).map(Seat::source);
   }
 
@@ -128,7 +129,7 @@ final class ArpCheck {
     for (Arp.Reply reply : arp.replies()) {
       replies.computeIfAbsent(reply.address(), _ -> new TreeSet<>()).add(reply.from());
     }
-    for (Duty duty : asked) {
+    for (AssignedAddress duty : asked) {
       try {
         String stranger = stranger(duty, replies);
         known.put(duty.address(), of(duty.address()).after(stranger, time.millis()));
@@ -139,7 +140,8 @@ final class ArpCheck {
     asked = List.of();
   }
 
-  private String stranger(Duty duty, Map<IpAddress, Set<String>> replies) throws IOException {
+  private String stranger(AssignedAddress duty, Map<IpAddress, Set<String>> replies)
+      throws IOException {
     var strangers = new TreeSet<>(replies.getOrDefault(duty.address(), Set.of()));
     for (IpAddress source : sources(duty).toList()) {
       peers.compute(source, (_, before) -> replies.getOrDefault(source, before));
@@ -152,7 +154,7 @@ final class ArpCheck {
     return strangers.isEmpty() ? "" : strangers.first();
   }
 
-  private void fail(Duty duty, IOException e) {
+  private void fail(AssignedAddress duty, IOException e) {
     problem =
         "the agent cannot ask who has %s (%s): check the interface %s, and that it has NET_RAW"
             .formatted(duty.address(), e.getMessage(), duty.seat().nic());

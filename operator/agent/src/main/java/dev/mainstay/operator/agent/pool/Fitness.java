@@ -51,7 +51,7 @@ final class Fitness {
    * @param released whether keepalived may have the address now. It then keeps it while the first
    *     answer is missing, after a restart of the agent or a change of the policy
    */
-  static State of(Duty duty, boolean released, Map<Port, Result> results, long millis) {
+  static State of(AssignedAddress duty, boolean released, Map<Port, Result> results, long millis) {
     if (!duty.isOffered()) {
       return State.WAITING;
     }

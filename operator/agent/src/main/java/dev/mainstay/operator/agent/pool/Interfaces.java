@@ -22,7 +22,8 @@ final class Interfaces {
    *
    * @param before those that it had or was allowed to take. They count until they are gone
    */
-  static Set<IpAddress> held(List<Link> links, List<Duty> duties, Set<IpAddress> before) {
+  static Set<IpAddress> held(
+      List<Link> links, List<AssignedAddress> duties, Set<IpAddress> before) {
     Set<IpAddress> ours = new HashSet<>(before);
     // An address that no Service has was put there by somebody else.
     duties.stream()

@@ -79,7 +79,7 @@ final class PoolAgent {
   /** Everything that is done once a second, and whenever something changes. */
   PoolReport round() {
     loader.load();
-    List<Duty> duties = loader.duties();
+    List<AssignedAddress> duties = loader.duties();
     if (!loader.hash().equals(watched)) {
       watched = loader.hash();
       proxy.watch(duties);
@@ -98,19 +98,19 @@ final class PoolAgent {
     strays.remove(held, duties, links);
     arp.collect();
     boolean ipvs = ipvsInterface.exists();
-    List<Standing> standings = duties.stream().map(duty -> standing(duty, links, ipvs)).toList();
+    List<Eligibility> standings = duties.stream().map(duty -> standing(duty, links, ipvs)).toList();
     release(standings);
     arp.ask(
         standings.stream()
-            .filter(Standing::needsArpCheck)
-            .sorted(Comparator.comparingInt(Standing::urgency))
-            .map(Standing::duty)
+            .filter(Eligibility::needsArpCheck)
+            .sorted(Comparator.comparingInt(Eligibility::urgency))
+            .map(Eligibility::duty)
             .toList(),
         links);
 
     hurries =
         arp.awaitsReplies()
-            || standings.stream().anyMatch(Standing::waitsForTurn)
+            || standings.stream().anyMatch(Eligibility::waitsForTurn)
             || (!held.isEmpty() && !keepalived.works());
     // The operator gives addresses out when it sees the hash, so foreign ones must be known by
     // then.
@@ -121,21 +121,21 @@ final class PoolAgent {
         host.name(), reported, problem(), ipvs, Interfaces.own(links, held), entries(standings));
   }
 
-  private Standing standing(Duty duty, List<Link> links, boolean ipvs) {
+  private Eligibility standing(AssignedAddress duty, List<Link> links, boolean ipvs) {
     long now = host.time().millis();
     boolean released = tracks.released().contains(duty.address());
     State fitness = Fitness.of(duty, released, proxy.results(), now);
-    return new Standing(
+    return new Eligibility(
         duty, released, duty.link(links), ipvs, fitness, arp.of(duty.address()), now);
   }
 
   /** The filter has an address before keepalived may take it, and until the kernel has lost it. */
-  private void release(List<Standing> standings) {
+  private void release(List<Eligibility> standings) {
     Set<IpAddress> wanted = new HashSet<>();
     Map<IpAddress, List<ServicePort>> open = new HashMap<>();
     held.forEach(address -> open.put(address, List.of()));
     tracks.released().forEach(address -> open.put(address, List.of()));
-    for (Standing standing : standings) {
+    for (Eligibility standing : standings) {
       IpAddress address = standing.duty().address();
       if (standing.releases() && keepalived.followsFiles()) {
         wanted.add(address);
@@ -149,10 +149,10 @@ final class PoolAgent {
     tracks.releaseOnly(wanted);
   }
 
-  private List<Address> entries(List<Standing> standings) {
+  private List<Address> entries(List<Eligibility> standings) {
     List<Address> entries = new ArrayList<>();
     held.forEach(address -> entries.add(new Address(address, State.HOLDS, "")));
-    for (Standing standing : standings) {
+    for (Eligibility standing : standings) {
       IpAddress address = standing.duty().address();
       if (!held.contains(address)) {
         boolean ready = keepalived.works() && tracks.released().contains(address);

@@ -25,7 +25,7 @@ final class PoolLoader {
   private final Path offered;
   private final Path accepted;
 
-  private List<Duty> duties = List.of();
+  private List<AssignedAddress> duties = List.of();
   private String hash = "";
   private String problem = "";
   private String tried = "";
@@ -41,7 +41,7 @@ final class PoolLoader {
   }
 
   /** The same object until another text is in force. */
-  List<Duty> duties() {
+  List<AssignedAddress> duties() {
     return duties;
   }
 
@@ -73,7 +73,7 @@ final class PoolLoader {
       requireOwnSlot(config);
       activate(config);
       save(text);
-      duties = Duty.of(config, host.name(), duties, now);
+      duties = AssignedAddress.of(config, host.name(), duties, now);
       hash = ConfigHash.of(text);
       problem = "";
     } catch (IllegalArgumentException | IOException e) {

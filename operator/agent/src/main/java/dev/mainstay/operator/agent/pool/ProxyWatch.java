@@ -40,9 +40,9 @@ final class ProxyWatch {
     this.time = time;
   }
 
-  void watch(List<Duty> duties) {
+  void watch(List<AssignedAddress> duties) {
     Map<Port, Long> wanted = new HashMap<>();
-    for (Duty duty : duties) {
+    for (AssignedAddress duty : duties) {
       if (duty.isOffered()) {
         Fitness.ports(duty.use().orElseThrow())
             .forEach(port -> wanted.merge(port, duty.since(), Math::min));

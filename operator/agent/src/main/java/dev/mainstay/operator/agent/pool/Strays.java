@@ -26,7 +26,7 @@ final class Strays {
   }
 
   /** {@code held}: see {@link Interfaces#held}. */
-  void remove(Set<IpAddress> held, List<Duty> duties, List<Link> links) {
+  void remove(Set<IpAddress> held, List<AssignedAddress> duties, List<Link> links) {
     Set<IpAddress> strays = new HashSet<>(held);
     strays.removeIf(address -> address.family() == Family.IPV4);
     duties.forEach(duty -> strays.remove(duty.address()));

@@ -111,7 +111,7 @@ class BothFamiliesTest {
               return Optional.empty();
             },
             pool.node);
-    proxy.watch(Duty.of(both(List.of(31000)), "a", List.of(), 0));
+    proxy.watch(AssignedAddress.of(both(List.of(31000)), "a", List.of(), 0));
 
     // When
     var _ = proxy.ask(true);

@@ -28,7 +28,8 @@ class FitnessTest {
   void lastAnswerCountsForTwoMinutes(
       Boolean pods, int age, boolean released, long now, State state) {
     // Given
-    Duty duty = Duty.of(config(List.of(INSTANCE), use(1, 2)), "a", List.of(), 0).getFirst();
+    AssignedAddress duty =
+        AssignedAddress.of(config(List.of(INSTANCE), use(1, 2)), "a", List.of(), 0).getFirst();
     var results =
         new HashMap<>(Map.of(new Fitness.Port(Family.IPV4, 1), new Fitness.Result(true, now)));
     if (pods != null) {

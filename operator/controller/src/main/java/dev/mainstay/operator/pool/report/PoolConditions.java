@@ -30,7 +30,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
     Line available = available();
     Optional<Problem> split =
         state.holdings().stream()
-            .map(Holding::line)
+            .map(HolderStatus::line)
             .filter(line -> line.reason() == PoolReason.SEVERAL_HOLDERS)
             .findFirst()
             .map(line -> problem(PoolReason.SEVERAL_HOLDERS, line.message()));
@@ -149,7 +149,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
   }
 
   /** The line of the first such address, with the names of its Services. */
-  private Optional<Line> worst(Predicate<Holding> such) {
+  private Optional<Line> worst(Predicate<HolderStatus> such) {
     return state.holdings().stream()
         .filter(holding -> !holding.settling())
         .filter(such)

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 public record PoolState(
     PoolCapacity offer,
     SortedMap<IpAddress, List<Request>> users,
-    List<Holding> holdings,
+    List<HolderStatus> holdings,
     Optional<PoolConfig> next,
     boolean replacing) {
   public Pool pool() {
@@ -44,7 +44,7 @@ public record PoolState(
   /** By address that has another holder than in the last status, the text of the Event. */
   public Map<IpAddress, String> moves() {
     Map<IpAddress, String> moves = new TreeMap<>();
-    for (Holding now : holdings) {
+    for (HolderStatus now : holdings) {
       for (AddressStatus before : pool().shown()) {
         String from = before.holder();
         if (from != null && before.address().equals(now.address().toString())) {
@@ -67,7 +67,7 @@ public record PoolState(
     PoolNodes nodes = offer.nodes();
     return !replacing
         && (next.isEmpty() || next.equals(pool().config()))
-        && holdings.stream().noneMatch(Holding::settling)
+        && holdings.stream().noneMatch(HolderStatus::settling)
         && nodes.current().containsAll(nodes.reports().keySet());
   }
 

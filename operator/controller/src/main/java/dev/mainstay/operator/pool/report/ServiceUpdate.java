@@ -47,7 +47,7 @@ public record ServiceUpdate(
       Service service,
       Request request,
       Assignments assignments,
-      Map<IpAddress, Holding> holdings,
+      Map<IpAddress, HolderStatus> holdings,
       Instant now) {
     List<Grant> grants = assignments.of(request);
     List<IpAddress> addresses = grants.stream().map(Grant::address).toList();
@@ -58,7 +58,7 @@ public record ServiceUpdate(
     addresses.stream()
         .flatMap(address -> Stream.ofNullable(holdings.get(address)))
         .max(
-            Comparator.<Holding, Boolean>comparing(h -> h.line().truth() != Truth.TRUE)
+            Comparator.<HolderStatus, Boolean>comparing(h -> h.line().truth() != Truth.TRUE)
                 .thenComparing(h -> !h.isWhole()))
         .ifPresent(worst -> lines.put(ConditionType.ADDRESS_HELD, worst.line()));
     String reserved =

@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param settling whether it has lacked a single holder or a backup for only a short time. That is
  *     not reported yet
  */
-public record Holding(
+public record HolderStatus(
     IpAddress address,
     List<String> holders,
     @Nullable List<String> backups,
     Line line,
     boolean settling) {
-  public static Holding of(PoolNodes nodes, IpAddress address, Cluster cluster) {
+  public static HolderStatus of(PoolNodes nodes, IpAddress address, Cluster cluster) {
     return nodes.pool().borrows()
         ? ofEndpoint(nodes.pool(), address, cluster)
         : ofRange(nodes, address);
   }
 
-  private static Holding ofEndpoint(Pool pool, IpAddress address, Cluster cluster) {
+  private static HolderStatus ofEndpoint(Pool pool, IpAddress address, Cluster cluster) {
     List<String> holders =
         cluster.endpoint(pool).stream()
             .flatMap(endpoint -> Cluster.served(endpoint).stream())
@@ -52,10 +52,10 @@ public record Holding(
                 "The holder of %s is not known. See: kubectl describe controlplaneendpoint %s"
                     .formatted(address, pool.spec().controlPlaneEndpoint()))
             : held(address, holders.getFirst());
-    return new Holding(address, holders, null, line, false);
+    return new HolderStatus(address, holders, null, line, false);
   }
 
-  private static Holding ofRange(PoolNodes nodes, IpAddress address) {
+  private static HolderStatus ofRange(PoolNodes nodes, IpAddress address) {
     List<String> holders = in(State.HOLDS, nodes, address);
     List<String> backups = in(State.BACKUP, nodes, address);
     List<String> withoutPod = in(State.NO_POD, nodes, address);
@@ -84,7 +84,7 @@ public record Holding(
     } else {
       line = held(address, holders.getFirst());
     }
-    return new Holding(address, holders, backups, line, false);
+    return new HolderStatus(address, holders, backups, line, false);
   }
 
   private static Line nobody(PoolNodes nodes, IpAddress address, List<String> withoutPod) {
@@ -154,14 +154,14 @@ public record Holding(
   }
 
   /** What the last status says of the address; it is new if that says nothing. */
-  Holding asBefore(Optional<AddressStatus> before) {
+  HolderStatus asBefore(Optional<AddressStatus> before) {
     Optional<String> holder = holder().or(() -> before.map(AddressStatus::holder));
     Line waiting =
         new Line(
             Truth.UNKNOWN,
             PoolReason.NOT_OBSERVED,
             "Waiting for a node to take %s.".formatted(address));
-    return new Holding(
+    return new HolderStatus(
         address,
         holder.stream().toList(),
         holder().isPresent() ? backups : before.map(AddressStatus::backups).orElse(backups),

@@ -14,17 +14,17 @@ import java.util.Optional;
  * Holds back bad news about an address for a few seconds. The nodes are asked one after the other,
  * so a new address and each move look like a fault for a moment.
  */
-public final class Settling {
+public final class Debounce {
   /** Longer than the last report of a dead node is kept. */
   private static final Duration PATIENCE = Duration.ofSeconds(6);
 
   private Map<IpAddress, Long> since = Map.of();
 
   /** {@code nanos}: monotonic nanoseconds. */
-  public List<Holding> next(Pool pool, List<Holding> seen, long nanos) {
+  public List<HolderStatus> next(Pool pool, List<HolderStatus> seen, long nanos) {
     Map<IpAddress, Long> troubled = new HashMap<>();
-    List<Holding> told = new ArrayList<>();
-    for (Holding holding : seen) {
+    List<HolderStatus> told = new ArrayList<>();
+    for (HolderStatus holding : seen) {
       Optional<AddressStatus> before =
           pool.shown().stream()
               .filter(s -> s.address().equals(holding.address().toString()))
@@ -45,7 +45,7 @@ public final class Settling {
   }
 
   /** A new leader must not take back what the last one has reported. */
-  private static boolean isKnown(Holding holding, Optional<AddressStatus> before) {
+  private static boolean isKnown(HolderStatus holding, Optional<AddressStatus> before) {
     return before
         .filter(status -> status.holder() == null || List.of().equals(status.backups()))
         .filter(status -> holding.holder().equals(Optional.ofNullable(status.holder())))

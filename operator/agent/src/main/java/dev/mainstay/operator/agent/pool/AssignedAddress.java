@@ -19,11 +19,12 @@ import java.util.Optional;
  * @param speaker whether the node may hold addresses at all
  * @param since when the agent first saw the use with its present health ports
  */
-record Duty(
+record AssignedAddress(
     Instance instance, Seat seat, int rank, Optional<Use> use, boolean speaker, long since) {
   /** The node's duties in a configuration that follows the one with the duties {@code before}. */
-  static List<Duty> of(PoolConfig config, String node, List<Duty> before, long millis) {
-    List<Duty> duties = new ArrayList<>();
+  static List<AssignedAddress> of(
+      PoolConfig config, String node, List<AssignedAddress> before, long millis) {
+    List<AssignedAddress> duties = new ArrayList<>();
     boolean speaker = config.speakers().contains(node);
     for (Instance instance : config.instances()) {
       Optional<Use> use = config.use(instance.address());
@@ -31,12 +32,15 @@ record Duty(
           before.stream()
               .filter(old -> old.address().equals(instance.address()))
               .filter(old -> old.use.map(Use::healthPorts).equals(use.map(Use::healthPorts)))
-              .map(Duty::since)
+              .map(AssignedAddress::since)
               .findFirst()
               .orElse(millis);
       instance
           .seat(node)
-          .map(s -> new Duty(instance, s, PoolConfigWriter.rank(instance, s), use, speaker, since))
+          .map(
+              s ->
+                  new AssignedAddress(
+                      instance, s, PoolConfigWriter.rank(instance, s), use, speaker, since))
           .ifPresent(duties::add);
     }
     return List.copyOf(duties);

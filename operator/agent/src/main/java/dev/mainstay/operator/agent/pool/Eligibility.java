@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param link the seat's interface, if it has the source address
  * @param fitness see {@link Fitness#of}
  */
-record Standing(
-    Duty duty,
+record Eligibility(
+    AssignedAddress duty,
     boolean released,
     Optional<Link> link,
     boolean ipvs,

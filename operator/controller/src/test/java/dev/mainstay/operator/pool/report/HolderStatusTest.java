@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who has an address, and when a Service is told. At the start n1 has it. */
-class HoldingTest {
+class HolderStatusTest {
   private final SimulatedPools sim =
       new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "").settle();
 
