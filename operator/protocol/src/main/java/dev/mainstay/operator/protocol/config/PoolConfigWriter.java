@@ -67,7 +67,8 @@ public final class PoolConfigWriter {
     return (instance.seats().indexOf(seat) + instance.routerId()) % instance.seats().size();
   }
 
-  private static Vrrp vrrp(PoolConfig config, Instance instance, Seat seat) {
+  /** The instance as the node with this seat runs it. */
+  public static Vrrp vrrp(PoolConfig config, Instance instance, Seat seat) {
     String label = seat.nic() + config.slot().label();
     // Far apart, so that two backups do not take over at the same time.
     int step = Vrrp.TOP_PRIORITY / instance.seats().size();

@@ -24,7 +24,8 @@ public record PoolConfig(
     int intervalMillis,
     List<String> speakers,
     List<Instance> instances,
-    List<Use> uses) {
+    List<Use> uses,
+    NodeStates nodeStates) {
   /** Its key in the pool's ConfigMap. */
   public static final String KEY = "pool.conf";
 
@@ -34,6 +35,20 @@ public record PoolConfig(
     speakers = List.copyOf(speakers);
     instances = List.copyOf(instances);
     uses = List.copyOf(uses);
+  }
+
+  /** Without states of nodes. */
+  public PoolConfig(
+      PoolSlot slot,
+      int intervalMillis,
+      List<String> speakers,
+      List<Instance> instances,
+      List<Use> uses) {
+    this(slot, intervalMillis, speakers, instances, uses, NodeStates.NONE);
+  }
+
+  public PoolConfig with(NodeStates states) {
+    return new PoolConfig(slot, intervalMillis, speakers, instances, uses, states);
   }
 
   /** The VRRP instance of one address. {@code seats}: in the order of the nodes' names. */
@@ -115,7 +130,8 @@ public record PoolConfig(
                         line.address("address"),
                         line.list("ports", ServicePort::of),
                         line.list("health", Integer::valueOf)))
-            .toList());
+            .toList(),
+        NodeStates.read(lines));
   }
 
   public String text() {
@@ -135,6 +151,6 @@ public record PoolConfig(
         text.append(seat.joining() ? pair("joining", true) : "").append('\n');
       }
     }
-    return Lines.text(FIRST_LINE, text);
+    return Lines.text(FIRST_LINE, text.append(nodeStates.lines()));
   }
 }
