@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -162,7 +163,11 @@ public final class OutageProbe implements AutoCloseable {
         continue;
       }
       long planned = due;
-      executor.execute(() -> attempt(planned));
+      try {
+        executor.execute(() -> attempt(planned));
+      } catch (RejectedExecutionException e) {
+        return; // the probe was closed just now
+      }
       due += pace.toNanos();
     }
   }

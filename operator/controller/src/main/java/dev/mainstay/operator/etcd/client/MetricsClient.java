@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow.Subscription;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.GZIPInputStream;
@@ -68,8 +69,12 @@ final class MetricsClient implements AutoCloseable {
     if (client == null) {
       throw new EtcdCallException(Failure.CREDENTIALS_MISSING, "no credentials", null);
     }
-    CompletableFuture<HttpResponse<MemberMetrics>> answer =
-        client.sendAsync(request, head -> new Page(head, parser));
+    CompletableFuture<HttpResponse<MemberMetrics>> answer;
+    try {
+      answer = client.sendAsync(request, head -> new Page(head, parser));
+    } catch (RejectedExecutionException e) {
+      throw new EtcdCallException(Failure.UNREACHABLE, "the operator is stopping", e);
+    }
     try {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).body();
     } catch (TimeoutException e) {

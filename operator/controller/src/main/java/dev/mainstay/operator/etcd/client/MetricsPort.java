@@ -101,7 +101,8 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    opened = true; // so that a late read opens no client
     http.close();
   }
 }

@@ -84,4 +84,24 @@ class MetricsPortTest {
         .hasMessageContaining("/etcd-metrics: the metrics are those of another member")
         .hasMessageContaining("/metrics: the metrics are those of another member");
   }
+
+  @Test
+  void readDuringTheShutdownFailsLikeAnyOther() {
+    var threads = Executors.newVirtualThreadPerTaskExecutor();
+    threads.shutdown();
+
+    try (var late = new MetricsPort(etcd.port(), 0, () -> "secret", threads)) {
+      assertThatThrownBy(() -> late.read(1, NODE, Optional.empty()))
+          .isInstanceOf(EtcdCallException.class);
+    }
+  }
+
+  @Test
+  void closedPortAsksNobody() {
+    port.close();
+
+    assertThatThrownBy(() -> port.read(1, NODE, Optional.of(NODE)))
+        .isInstanceOf(EtcdCallException.class);
+    assertThat(requests).isEmpty();
+  }
 }
