@@ -140,6 +140,9 @@ public final class DrainPlanner {
       if (node.gone() && !facts.paused() && mustHandOver(node.name())) {
         askLeaderToMove(node.name());
       }
+      if (node.gone() && neededAgain(node.name())) {
+        report.noLongerSafe(node.name());
+      }
       return at(held, Permit.RELEASED);
     } else if (held.step().equals(Permit.RELEASED)) {
       report.returned(held.node(), "it has its guard again");
@@ -149,6 +152,14 @@ public final class DrainPlanner {
       return nextStep(held, node);
     }
     return null;
+  }
+
+  /** Takes two rounds, because one may have met the moment in which the node went off. */
+  private boolean neededAgain(String node) {
+    DrainSafety.OfNode judged = safety.of(node);
+    return judged.safe() == Truth.FALSE
+        && judged.reason() != EtcdReason.SETTLING
+        && safety.isAfter(timers.run(Kind.UNSAFE, node));
   }
 
   private @Nullable Permit nextStep(Permit held, GuardedNode node) {

@@ -15,6 +15,8 @@ public enum DrainReason implements Reason {
   DRAIN_WAITING("DrainWaiting"),
   /** A node may be taken down, and has not returned yet. Also an Event. */
   NODE_RELEASED("NodeReleased"),
+  /** The cluster needs a released node again. Also an Event. */
+  NO_LONGER_SAFE("NoLongerSafe"),
   /** Fewer than two nodes run etcd or may hold a virtual IP. */
   NOTHING_TO_GUARD("NothingToGuard"),
   /** It was never known which nodes may be taken down, so there are no guards yet. */

@@ -32,6 +32,7 @@ public final class DrainReport {
   private final List<GuardedNode> nodes;
   private final List<Waiting> waiting = new ArrayList<>();
   private final List<Notice> events = new ArrayList<>();
+  private String warning = "";
 
   DrainReport(DrainFacts facts, List<GuardedNode> nodes) {
     this.facts = facts;
@@ -137,6 +138,16 @@ public final class DrainReport {
             "%s no longer has the permit, because %s.".formatted(node, cause)));
   }
 
+  /** A drain that has ended cannot be taken back, so a warning is all that is left. */
+  void noLongerSafe(String node) {
+    warning =
+        "%s is drained, but may no longer be down: keep it running, or start it. %s"
+            .formatted(node, facts.safety().of(node).message());
+    if (!facts.before().reason().equals(DrainReason.NO_LONGER_SAFE.text())) {
+      events.add(new Notice(true, DrainReason.NO_LONGER_SAFE, warning));
+    }
+  }
+
   void guardLost(String node) {
     events.add(
         new Notice(
@@ -194,7 +205,10 @@ public final class DrainReport {
     List<String> unguarded = names(node -> !node.guarded());
     DrainReason reason = DrainReason.GUARDED;
     String message = "Every node has its guard.";
-    if (!waiting.isEmpty()) {
+    if (!warning.isEmpty()) {
+      reason = DrainReason.NO_LONGER_SAFE;
+      message = warning;
+    } else if (!waiting.isEmpty()) {
       reason = DrainReason.DRAIN_WAITING;
       message = waiting.getFirst().message();
     } else if (permit != null) {

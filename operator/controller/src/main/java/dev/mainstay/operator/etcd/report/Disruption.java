@@ -101,6 +101,18 @@ record Disruption(
             left);
   }
 
+  /** The answer while the guard holds drains back, whose cordons need no remedy. */
+  Disruption whileDrainsWait() {
+    return reason == EtcdReason.NODE_CORDONED
+        ? new Disruption(
+            allowed,
+            reason,
+            "The drain guard holds drains back, so take a node down only when its drain has ended. status.disruption.guard says what they wait for.",
+            nodes,
+            safeMembers)
+        : this;
+  }
+
   EtcdTopologyStatus.Disruption toStatus(@Nullable Instant validUntil) {
     return new EtcdTopologyStatus.Disruption(
         allowed == Truth.TRUE,
@@ -159,7 +171,7 @@ record Disruption(
           "The quorum may need %s, because the links between the other members are not known.%s"
               .formatted(titles, linkProblems(view));
       case SETTLING ->
-          "Wait for %s: everything must have been well for %d s."
+          "Before %s may go, the whole cluster must have been well for %d s."
               .formatted(titles, RecentRounds.PERIOD.toSeconds());
     };
   }

@@ -51,7 +51,8 @@ public final class Disruptions {
    */
   Disruption of(EtcdObservation seen, @Nullable GuardStatus state) {
     if (state == null || state.permit() == null) {
-      return judge(seen, byCordons, cordonedOrGone(seen, state));
+      Disruption answer = judge(seen, byCordons, cordonedOrGone(seen, state));
+      return state == null || state.waiting().isEmpty() ? answer : answer.whileDrainsWait();
     }
     String holder = state.permit().node();
     return judge(seen, byGuard, gone(state))
