@@ -214,8 +214,12 @@ public final class RunFolder {
 
   public void forgetStates() throws IOException {
     for (IpAddress address : states().keySet()) {
-      Files.deleteIfExists(folder.resolve("vrrp").resolve(address.toString()));
+      forgetState(address);
     }
+  }
+
+  public void forgetState(IpAddress address) throws IOException {
+    Files.deleteIfExists(folder.resolve("vrrp").resolve(address.toString()));
   }
 
   /** Tells keepalived whether the node has lost a source address. Returns whether that is news. */

@@ -61,7 +61,7 @@ final class PoolAgent {
     this.arp = new ArpCheck(arp, host.time());
     this.filters = Stream.of(Family.values()).map(family -> new PortFilter(host, family)).toList();
     this.strays = new Strays(host);
-    this.keepalived = new PoolKeepalived(host);
+    this.keepalived = new PoolKeepalived(host, loader);
     this.problems = new ProblemLog(host::log);
     this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.released());
   }
@@ -111,6 +111,7 @@ final class PoolAgent {
     hurries =
         arp.awaitsReplies()
             || standings.stream().anyMatch(Eligibility::waitsForTurn)
+            || keepalived.awaitsTurn()
             || (!held.isEmpty() && !keepalived.works());
     // The operator gives addresses out when it sees the hash, so foreign ones must be known by
     // then.

@@ -7,9 +7,12 @@ import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.watchdog.InotifyShortage;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reloads, watches and stops the keepalived of a pool. */
 final class PoolKeepalived {
@@ -20,15 +23,22 @@ final class PoolKeepalived {
   private static final int START_MILLIS = 3000;
 
   private final PoolHost host;
+  private final PoolLoader loader;
   private final RunFolder files;
   private final KeepalivedWatchdog watchdog;
   private final InotifyShortage inotify;
   private boolean current;
   private boolean works;
   private long fineAt;
+  private boolean awaitsTurn;
+  private long waitingSince;
 
-  PoolKeepalived(PoolHost host) {
+  /** What keepalived was told last; empty until this agent knows it. */
+  private Optional<PoolConfig> running = Optional.empty();
+
+  PoolKeepalived(PoolHost host, PoolLoader loader) {
     this.host = host;
+    this.loader = loader;
     this.files = host.files();
     this.watchdog = new KeepalivedWatchdog(host.slot().label(), ASK_EVERY_MILLIS);
     this.inotify = new InotifyShortage(host);
@@ -47,6 +57,11 @@ final class PoolKeepalived {
   /** Whether it runs the newest keepalived.conf, or the node has neither a seat nor an address. */
   boolean isCurrent() {
     return current;
+  }
+
+  /** Whether a reload waits for this node's {@link ReloadTurn}. */
+  boolean awaitsTurn() {
+    return awaitsTurn;
   }
 
   /** Empty text if there is none. */
@@ -76,18 +91,30 @@ final class PoolKeepalived {
     if (works || !needed) {
       fineAt = now;
     }
+    if (!awaitsTurn) {
+      waitingSince = now;
+    }
+    awaitsTurn = seated && works && !files.told() && !hasTurn(now - waitingSince);
     current = false;
     try {
       if (!needed) {
         stop(keepalived);
         current = true;
-      } else if (seated && works) {
+      } else if (seated && works && !awaitsTurn) {
         reload(keepalived);
+        running = loader.config();
         current = true;
       }
     } catch (IOException e) {
       host.log("keepalived cannot be told about its configuration: " + e);
     }
+  }
+
+  private boolean hasTurn(long waitedMillis) {
+    return running
+        .flatMap(old -> loader.config().flatMap(next -> ReloadTurn.of(old, next, host.name())))
+        .map(turn -> turn.isDue(Instant.parse(host.time().now()), waitedMillis))
+        .orElse(true);
   }
 
   private void guard(NodeSnapshot snapshot, boolean holds) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the operator's pool.conf in force, or keeps the last good one. */
@@ -26,6 +27,7 @@ final class PoolLoader {
   private final Path accepted;
 
   private List<AssignedAddress> duties = List.of();
+  private Optional<PoolConfig> inForce = Optional.empty();
   private String hash = "";
   private String problem = "";
   private String tried = "";
@@ -43,6 +45,10 @@ final class PoolLoader {
   /** The same object until another text is in force. */
   List<AssignedAddress> duties() {
     return duties;
+  }
+
+  Optional<PoolConfig> config() {
+    return inForce;
   }
 
   /** Of the text in force; empty text if there is none. */
@@ -74,6 +80,7 @@ final class PoolLoader {
       activate(config);
       save(text);
       duties = AssignedAddress.of(config, host.name(), duties, now);
+      inForce = Optional.of(config);
       hash = ConfigHash.of(text);
       problem = "";
     } catch (IllegalArgumentException | IOException e) {
@@ -102,6 +109,7 @@ final class PoolLoader {
       throw new IllegalArgumentException(ConfigRefusals.complaint(test.text()));
     }
     host.files().accept();
+    tracks.keepOnly(config.instances().stream().map(Instance::address).toList());
   }
 
   private void save(String text) throws IOException {

@@ -5,6 +5,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -25,14 +26,19 @@ final class TrackFiles {
   /** Goes on from the files of an earlier agent. */
   TrackFiles(PoolHost host) throws IOException {
     this.host = host;
-    try (var files = Files.newDirectoryStream(host.files().folder(), PREFIX + "*")) {
-      for (Path file : files) {
-        if (RELEASED.equals(RunFolder.read(file))) {
-          String name = file.getFileName().toString();
-          IpAddress.parse(name.substring(PREFIX.length())).ifPresent(released::add);
-        }
+    for (IpAddress address : withFile()) {
+      if (RELEASED.equals(RunFolder.read(file(address)))) {
+        released.add(address);
       }
     }
+  }
+
+  private List<IpAddress> withFile() throws IOException {
+    List<String> names = new ArrayList<>();
+    try (var files = Files.newDirectoryStream(host.files().folder(), PREFIX + "*")) {
+      files.forEach(file -> names.add(file.getFileName().toString().substring(PREFIX.length())));
+    }
+    return IpAddress.parseAll(names);
   }
 
   Set<IpAddress> released() {
@@ -43,6 +49,16 @@ final class TrackFiles {
   void create(IpAddress address) throws IOException {
     if (!released.contains(address)) {
       RunFolder.overwrite(file(address), PASSIVE);
+    }
+  }
+
+  /** Deletes the files of other passive addresses. Those of a large range would fill the folder. */
+  void keepOnly(List<IpAddress> addresses) throws IOException {
+    for (IpAddress address : withFile()) {
+      if (!addresses.contains(address) && !released.contains(address)) {
+        host.files().forgetState(address);
+        Files.deleteIfExists(file(address));
+      }
     }
   }
 
