@@ -189,10 +189,13 @@ class FullDatabaseCureE2E {
     mainstay.awaitSettled(3, 1, LONG);
   }
 
-  /** Writes values of 500 kB to so many keys in turn, until etcd refuses. */
+  /**
+   * Writes values of 500 kB to so many keys in turn, until etcd refuses. Each count has its own
+   * keys.
+   */
   private static void fill(int keys) {
     String script =
-        "for i in $(seq 800); do head -c 500000 /dev/zero | %s put filler/$((i %% %d)) 2>&1 | grep -q 'space exceeded' && exit; done; exit 1"
+        "for i in $(seq 800); do head -c 500000 /dev/zero | %s put filler/%d/$((i %% %<d)) 2>&1 | grep -q 'space exceeded' && exit; done; exit 1"
             .formatted(String.join(" ", Etcdctl.commandLine()), keys);
     cluster.exec(first, LONG, "bash", "-c", script).orThrow("fill the database");
   }
@@ -227,10 +230,7 @@ class FullDatabaseCureE2E {
         LOOK,
         () ->
             Etcdctl.run(cluster, node, "endpoint", "health").exitCode() == 0
-                && cluster
-                        .exec(node, "curl", "-skf", "-m", "3", cluster.apiServer(node) + "/readyz")
-                        .exitCode()
-                    == 0);
+                && StaticPods.isReady(cluster, node));
   }
 
   private static void resizeDisk(String size) {

@@ -31,7 +31,7 @@ record SmallDatabase(KubeadmCluster cluster) {
             .formatted(bytes));
     Waiting.until(
         "etcd on " + node.name() + " has the small quota",
-        SOON,
+        SharedCluster.LONG,
         LOOK,
         () -> !cluster.faults().processes(node, "^etcd --quota-backend-bytes").isEmpty());
   }
