@@ -274,7 +274,7 @@ public final class KubeadmCluster {
   LabNode addMachine(int index, List<String> images) {
     LabNode node = setup.create(setup.seed(index, true), kept);
     List<LabNode> all = new ArrayList<>(nodes);
-    all.add(node);
+    all.add(controlPlaneNodes().size(), node); // workers use the API server of the first node
     nodes = List.copyOf(all);
     setup.boot(List.of(node), nodes);
     setup.refresh(nodes);
