@@ -27,8 +27,8 @@ public final class CertificateWatch {
   /** Longer than the interval of {@link Surroundings}, so that the leader does not ask twice. */
   private static final Duration AT_REST = Duration.ofSeconds(90);
 
-  /** Somebody is renewing, and waits for the page to confirm it. */
-  private static final Duration AFTER_EXPIRY = Duration.ofSeconds(10);
+  /** Somebody is renewing or restarting, and waits for the page to confirm it. */
+  private static final Duration WAITED_FOR = Duration.ofSeconds(10);
 
   private final Function<List<X509Certificate>, List<CertificateDate>> files;
   private final LongSupplier nanos;
@@ -58,7 +58,7 @@ public final class CertificateWatch {
     Map<String, IpAddress> due = new HashMap<>(apiServers);
     synchronized (this) {
       boolean expired = dates(apiServers.keySet()).dates().stream().anyMatch(d -> d.expired(now));
-      Duration interval = expired ? AFTER_EXPIRY : AT_REST;
+      Duration interval = expired ? WAITED_FOR : AT_REST;
       // The leader reads a new node before the status lists it, so a recent one stays.
       byNode
           .entrySet()
@@ -66,7 +66,7 @@ public final class CertificateWatch {
               e -> !apiServers.containsKey(e.getKey()) && !within(AT_REST, e.getValue().at()));
       byNode.forEach(
           (node, sight) -> {
-            if (within(interval, sight.at())) {
+            if (within(sight.answered() ? interval : WAITED_FOR, sight.at())) {
               due.remove(node);
             }
           });

@@ -123,15 +123,18 @@ public final class Surroundings {
     Duration age = at == null ? AT_REST : Duration.ofNanos(nanos.getAsLong() - at);
     // A slow resolver must not block further questions for ever.
     boolean busy = last.running() && age.compareTo(AT_REST) < 0;
+    CertificateDates dates = certificates.dates(question.apiServers().keySet());
+    boolean serverIsBack = !dates.silent().containsAll(last.found().dates().silent());
     boolean due =
         !last.question().equals(question)
+            || serverIsBack
             || age.compareTo(question.unused().isEmpty() ? AT_REST : WAITED_FOR) >= 0;
     if (due && !busy) {
       byEndpoint.put(endpoint, new Asked(question, nanos.getAsLong(), true, last.found()));
       threads.execute(() -> answered(endpoint, question, ask(question)));
     }
     // The findings may be from the last time that this replica led, before a renewal.
-    return last.found().with(certificates.dates(question.apiServers().keySet()));
+    return last.found().with(dates);
   }
 
   /**

@@ -89,6 +89,39 @@ class CertificateWatchTest {
     assertThat(read.silent()).containsExactly("cp-1");
   }
 
+  @ParameterizedTest
+  @CsvSource({"9, 0", "10, 1"})
+  void silentServerIsAskedAgainSoon(int seconds, int more) {
+    // Given
+    answering = false;
+    after(0, NODES);
+    rounds.set(0);
+
+    // When
+    after(seconds, NODES);
+
+    // Then
+    assertThat(rounds).hasValue(more);
+  }
+
+  @Test
+  void leaderAsksAtOnceWhenASilentServerIsBack() {
+    // Given a clock that stands still
+    var surroundings = new Surroundings(Runnable::run, () -> 0, watch, endpoint -> {});
+    answering = false;
+    surroundings.look("main", question());
+    answering = true;
+    nextAnswer();
+    rounds.set(0);
+
+    // When
+    surroundings.look("main", question());
+    surroundings.look("main", question());
+
+    // Then
+    assertThat(rounds).hasValue(1);
+  }
+
   @Test
   void removedNodeIsForgotten() {
     // Given
@@ -119,14 +152,17 @@ class CertificateWatchTest {
   void replicaThatLeadsAgainKnowsOfARenewalInBetween() throws Exception {
     // Given
     var surroundings = new Surroundings(Runnable::run, nanos::get, watch, endpoint -> {});
-    var question =
-        new Surroundings.Question(NODES, server.getLocalPort(), Set.of(), Set.of(), 8443, Set.of());
-    surroundings.look("main", question);
+    surroundings.look("main", question());
     TestTls.show(tls, "server");
     Instant renewed = nextAnswer();
 
     // When, then
-    assertThat(surroundings.look("main", question).dates().notAfter("cp-1")).contains(renewed);
+    assertThat(surroundings.look("main", question()).dates().notAfter("cp-1")).contains(renewed);
+  }
+
+  private Surroundings.Question question() {
+    return new Surroundings.Question(
+        NODES, server.getLocalPort(), Set.of(), Set.of(), 8443, Set.of());
   }
 
   /** On a busy machine, a handshake may exceed the reader's time limit. */
