@@ -56,7 +56,6 @@ class CertificatesE2E {
   private static Mainstay mainstay;
   private static KubeadmCluster cluster;
   private static Guide guide;
-  private static DrainGuard guard;
 
   @BeforeAll
   static void start() {
@@ -65,9 +64,8 @@ class CertificatesE2E {
     mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
+    new DrainGuard(mainstay).turnOn();
     guide = new Guide("certificates.md", cluster);
-    guard = new DrainGuard(mainstay);
-    guard.turnOn();
   }
 
   @AfterAll
@@ -162,7 +160,7 @@ class CertificatesE2E {
                     && e.getStatus().probe() != null
                     && Instant.parse(e.getStatus().probe().time()).isAfter(since));
     mainstay.awaitSettled(3, 1, LONG);
-    guard.awaitIdle();
+    new DrainGuard(mainstay).awaitIdle();
     cluster
         .kubectl("--server=https://" + mainstay.virtualIp() + ":" + Mainstay.PORT, "get", "nodes")
         .orThrow("request through the virtual IP");
