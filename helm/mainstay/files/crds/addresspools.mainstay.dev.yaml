@@ -43,7 +43,7 @@ spec:
           spec:
             properties:
               addresses:
-                description: "Free IPv4 or IPv6 addresses of the nodes' subnets, at most 64 in all. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. An address that is taken out stays with its Service."
+                description: "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all pools together give 192 addresses. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. An address that is taken out stays with its Service."
                 items:
                   maxLength: 253
                   minLength: 1
@@ -91,8 +91,43 @@ spec:
                 maxItems: 64
                 type: array
               nodeSelector:
-                description: "Nodes that may hold the addresses, at most 8; workers too. Without it, all nodes. With controlPlaneEndpoint, the nodes of that endpoint count."
+                description: "Nodes that may hold the addresses; workers too. Without it, all nodes. The pool chooses at most 8 of them. With controlPlaneEndpoint, the nodes of that endpoint count."
                 properties:
+                  matchExpressions:
+                    description: Requirements that a node's labels must all meet. Only an AddressPool takes them.
+                    items:
+                      properties:
+                        key:
+                          description: Key of the label.
+                          maxLength: 317
+                          minLength: 1
+                          pattern: "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$"
+                          type: string
+                        operator:
+                          description: How the label is compared. NotIn also matches a node without the label.
+                          enum:
+                          - DoesNotExist
+                          - Exists
+                          - In
+                          - NotIn
+                          type: string
+                        values:
+                          description: The values for In and NotIn.
+                          items:
+                            maxLength: 63
+                            pattern: "^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$"
+                            type: string
+                          maxItems: 64
+                          type: array
+                      required:
+                      - key
+                      - operator
+                      type: object
+                      x-kubernetes-validations:
+                      - message: "in matchExpressions, In and NotIn need values, and Exists and DoesNotExist take none. Change the operator or the values."
+                        rule: "(self.operator in ['In', 'NotIn']) == (has(self.values) && size(self.values) > 0)"
+                    maxItems: 8
+                    type: array
                   matchLabels:
                     additionalProperties:
                       maxLength: 63
@@ -102,9 +137,10 @@ spec:
                     maxProperties: 8
                     minProperties: 1
                     type: object
-                required:
-                - matchLabels
                 type: object
+              shareAcrossNamespaces:
+                description: "Whether Services of different namespaces share an address if they have the same sharing key, as with MetalLB. Off by default, because whoever knows a key can then take the free ports of that address."
+                type: boolean
             type: object
             x-kubernetes-validations:
             - message: "set either spec.addresses, for example [192.0.2.200-192.0.2.231], or spec.controlPlaneEndpoint. For both, make two pools."

@@ -316,6 +316,41 @@ spec:
               nodeSelector:
                 description: "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. While an address is served, an edit that drops a node or adds a worker is held back."
                 properties:
+                  matchExpressions:
+                    description: Requirements that a node's labels must all meet. Only an AddressPool takes them.
+                    items:
+                      properties:
+                        key:
+                          description: Key of the label.
+                          maxLength: 317
+                          minLength: 1
+                          pattern: "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$"
+                          type: string
+                        operator:
+                          description: How the label is compared. NotIn also matches a node without the label.
+                          enum:
+                          - DoesNotExist
+                          - Exists
+                          - In
+                          - NotIn
+                          type: string
+                        values:
+                          description: The values for In and NotIn.
+                          items:
+                            maxLength: 63
+                            pattern: "^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$"
+                            type: string
+                          maxItems: 64
+                          type: array
+                      required:
+                      - key
+                      - operator
+                      type: object
+                      x-kubernetes-validations:
+                      - message: "in matchExpressions, In and NotIn need values, and Exists and DoesNotExist take none. Change the operator or the values."
+                        rule: "(self.operator in ['In', 'NotIn']) == (has(self.values) && size(self.values) > 0)"
+                    maxItems: 8
+                    type: array
                   matchLabels:
                     additionalProperties:
                       maxLength: 63
@@ -328,6 +363,9 @@ spec:
                 required:
                 - matchLabels
                 type: object
+                x-kubernetes-validations:
+                - message: "only an AddressPool takes nodeSelector.matchExpressions. Give the nodes a common label, and name it in matchLabels."
+                  rule: '!has(self.matchExpressions) || size(self.matchExpressions) == 0'
               paused:
                 default: false
                 description: "Nothing but the status is written while true. What runs goes on running, and the virtual IPs go on moving. A deletion waits."

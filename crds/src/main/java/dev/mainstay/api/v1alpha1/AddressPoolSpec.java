@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Profile;
+import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
@@ -33,11 +34,13 @@ import org.jspecify.annotations.Nullable;
     message =
         "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it"
             + " out.")
+@SchemaCustomizer(value = AllowExpressions.class, input = "nodeSelector")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AddressPoolSpec(
     @Size(min = 1, max = 64)
         @JsonPropertyDescription(
-            "Free IPv4 or IPv6 addresses of the nodes' subnets, at most 64 in all. Each entry is an"
+            "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all pools"
+                + " together give 192 addresses. Each entry is an"
                 + " address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123."
                 + " An address that is taken out stays with its Service.")
         List<@Size(min = 1, max = 253) String> addresses,
@@ -55,7 +58,8 @@ public record AddressPoolSpec(
                 + " the interface whose subnet holds the address.")
         @Nullable String iface,
     @JsonPropertyDescription(
-            "Nodes that may hold the addresses, at most 8; workers too. Without it, all nodes. With"
+            "Nodes that may hold the addresses; workers too. Without it, all nodes. The pool"
+                + " chooses at most 8 of them. With"
                 + " controlPlaneEndpoint, the nodes of that endpoint count.")
         @Nullable NodeSelector nodeSelector,
     @Size(max = 64)
@@ -70,12 +74,38 @@ public record AddressPoolSpec(
         Boolean autoAssign,
     @Default("{\"profile\": \"Balanced\"}")
         @JsonPropertyDescription("How fast another node takes an address.")
-        Failover failover) {
+        Failover failover,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        @JsonPropertyDescription(
+            "Whether Services of different namespaces share an address if they have the same"
+                + " sharing key, as with MetalLB. Off by default, because whoever knows a key can then"
+                + " take the free ports of that address.")
+        boolean shareAcrossNamespaces) {
   public AddressPoolSpec {
     addresses = addresses == null ? List.of() : List.copyOf(addresses);
     namespaces = namespaces == null ? List.of() : List.copyOf(namespaces);
     autoAssign = autoAssign == null || autoAssign;
     failover = failover == null ? new Failover(Profile.Balanced) : failover;
+  }
+
+  /** A pool whose addresses are shared only within a namespace. */
+  public AddressPoolSpec(
+      List<String> addresses,
+      @Nullable String controlPlaneEndpoint,
+      @Nullable String iface,
+      @Nullable NodeSelector nodeSelector,
+      List<String> namespaces,
+      Boolean autoAssign,
+      Failover failover) {
+    this(
+        addresses,
+        controlPlaneEndpoint,
+        iface,
+        nodeSelector,
+        namespaces,
+        autoAssign,
+        failover,
+        false);
   }
 
   /** How fast another node takes an address. */
@@ -90,7 +120,12 @@ public record AddressPoolSpec(
     }
   }
 
-  /** Empty if there is no selector, which means all nodes. */
+  /** Whether a node with these labels may hold the addresses. */
+  public boolean selects(Map<String, String> labels) {
+    return nodeSelector == null || nodeSelector.matches(labels);
+  }
+
+  /** The selector's {@code matchLabels}; {@link #selects} also applies its expressions. */
   public Map<String, String> nodeLabels() {
     return NodeSelector.labels(nodeSelector);
   }

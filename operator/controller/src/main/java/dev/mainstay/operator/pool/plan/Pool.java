@@ -34,6 +34,10 @@ public record Pool(
     return spec.controlPlaneEndpoint() != null;
   }
 
+  public boolean sharesAcrossNamespaces() {
+    return spec.shareAcrossNamespaces();
+  }
+
   public List<Instance> instances() {
     return config.map(PoolConfig::instances).orElse(List.of());
   }

@@ -94,7 +94,7 @@ public record PoolNodes(
       var labels = cluster.endpoint(pool).map(endpoint -> endpoint.getSpec().nodeLabels());
       return node -> labels.filter(node::matches).isPresent();
     }
-    return node -> node.labels().entrySet().containsAll(pool.spec().nodeLabels().entrySet());
+    return node -> pool.spec().selects(node.labels());
   }
 
   private static Stream<PoolSlot> allSlots() {
