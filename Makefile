@@ -79,7 +79,7 @@ bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soa
 bench-backup: ## 30 proven backups and a restore of all three members, with 100 MB and with 1 GB; about 25 minutes (ARGS=5 for fewer backups)
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
-bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; about 30 minutes, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
+bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; about 45 minutes, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
 	@bash $(LAB)/prepare.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")

@@ -76,9 +76,31 @@ public final class AddressWatch {
     return new AddressTimeline(all, end);
   }
 
+  /**
+   * Ends the watch on all nodes, and returns how often a node has lost one of these addresses.
+   *
+   * @param since by any address of the watched family, the time from which its losses count
+   */
+  public long stopAndCountLosses(Map<String, Instant> since) {
+    long losses = 0;
+    for (LabNode node : watched.values()) {
+      String text = endLog(node);
+      for (var entry : since.entrySet()) {
+        losses +=
+            AddressTimeline.parse(node.name(), entry.getKey(), text).stream()
+                .filter(change -> !change.present() && change.at().isAfter(entry.getValue()))
+                .count();
+      }
+    }
+    return losses;
+  }
+
   private List<AddressTimeline.Change> readChanges(LabNode node) {
+    return AddressTimeline.parse(node.name(), address, endLog(node));
+  }
+
+  private String endLog(LabNode node) {
     String script = "cat %1$s; kill \"$(cat %1$s.pid)\"".formatted(log);
-    return AddressTimeline.parse(
-        node.name(), address, cluster.exec(node, "sh", "-c", script).stdout());
+    return cluster.exec(node, "sh", "-c", script).stdout();
   }
 }

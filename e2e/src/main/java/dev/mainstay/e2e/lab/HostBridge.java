@@ -3,7 +3,7 @@ package dev.mainstay.e2e.lab;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The side of a cluster's bridge that belongs to the machine that runs Docker.
@@ -20,11 +20,20 @@ final class HostBridge {
 
   private HostBridge() {}
 
-  /**
-   * Gives the bridge the subnet's first IPv6 address, which is removed with the network. A
-   * container does it, because the caller need not be root.
-   */
+  /** Gives the bridge the subnet's first IPv6 address. */
   static void addIpv6(String cluster, Subnet subnet) {
+    String address = subnet.address(Family.IPV6, 1) + "/64";
+    add(cluster, address, "nodad")
+        .orThrow(
+            "adding %s to the lab's bridge, which needs net.ipv6.conf.default.disable_ipv6=0 on this machine"
+                .formatted(address));
+  }
+
+  /**
+   * Gives the bridge an address, which is removed with the network. A container does it, because
+   * the caller need not be root.
+   */
+  static ExecResult add(String cluster, String address, String... flags) {
     var docker = LabDocker.client();
     String network =
         docker
@@ -33,7 +42,7 @@ final class HostBridge {
             .exec()
             .getId();
     String bridge = "br-" + network.substring(0, ID_LENGTH);
-    String address = subnet.address(Family.IPV6, 1) + "/64";
+    var command = Stream.of("ip", "address", "replace", address, "dev", bridge);
     String id =
         docker
             .createContainerCmd(LabDocker.NODE_IMAGE)
@@ -45,11 +54,7 @@ final class HostBridge {
             .getId();
     try {
       docker.startContainerCmd(id).exec();
-      LabDocker.exec(
-              id, LIMIT, List.of("ip", "address", "replace", address, "dev", bridge, "nodad"))
-          .orThrow(
-              "adding %s to %s, which needs net.ipv6.conf.default.disable_ipv6=0 on this machine"
-                  .formatted(address, bridge));
+      return LabDocker.exec(id, LIMIT, Stream.concat(command, Stream.of(flags)).toList());
     } finally {
       LabDocker.remove(id);
     }

@@ -70,6 +70,12 @@ public final class WebService {
     return this;
   }
 
+  /** Asks for an IPv6 address only. */
+  public WebService ipv6() {
+    service.getSpec().getIpFamilies().add("IPv6");
+    return this;
+  }
+
   /** Selects the {@link WebPods} with this name. */
   public WebService selecting(String app) {
     service.getSpec().setSelector(Map.of("app", app));

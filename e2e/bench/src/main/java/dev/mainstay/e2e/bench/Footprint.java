@@ -126,7 +126,7 @@ record Footprint(Mainstay mainstay) {
    */
   List<Long> workingSetBytesWithManyNodes() {
     restartAndReadReady(); // the faults before have restarted containers
-    ManyNodes.create(mainstay.cluster(), MANY_NODES);
+    ManyNodes.create(mainstay.cluster(), MANY_NODES, "100.64");
     requireNoRestart();
     restartAndReadReady();
     List<Long> highest = workingSetBytes();

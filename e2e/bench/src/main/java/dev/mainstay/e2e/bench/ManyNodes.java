@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * Node objects without machines, as large as those of a busy cluster. They do not have the label
  * {@code kubernetes.io/os}, because kube-proxy's DaemonSet would create a pod for each of them.
  */
-final class ManyNodes {
+public final class ManyNodes {
   /** A kubelet reports at most this many images. */
   private static final int IMAGES = 50;
 
@@ -27,8 +27,12 @@ final class ManyNodes {
 
   private ManyNodes() {}
 
-  /** Creates the Nodes. Only the end of the cluster removes them, because that takes minutes. */
-  static void create(KubeadmCluster cluster, int count) {
+  /**
+   * Creates the Nodes. Only the end of the cluster removes them, because that takes minutes.
+   *
+   * @param prefix the first two bytes of their addresses, whose third byte is 100 or more
+   */
+  public static void create(KubeadmCluster cluster, int count, String prefix) {
     try (KubernetesClient client =
             new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
@@ -36,7 +40,7 @@ final class ManyNodes {
         var threads = Executors.newFixedThreadPool(AT_ONCE)) {
       List<? extends Future<?>> made =
           IntStream.range(0, count)
-              .mapToObj(i -> threads.submit(() -> client.resource(node(i)).create()))
+              .mapToObj(i -> threads.submit(() -> client.resource(node(i, prefix)).create()))
               .toList();
       for (Future<?> one : made) {
         one.get();
@@ -46,9 +50,9 @@ final class ManyNodes {
     }
   }
 
-  private static Node node(int i) {
+  private static Node node(int i, String prefix) {
     String name = "ip-10-%d-%d.example.internal".formatted(i / 250, i % 250);
-    String address = "100.64.%d.%d".formatted(i / 250, i % 250);
+    String address = "%s.%d.%d".formatted(prefix, 100 + i / 250, i % 250);
     Map<String, Quantity> resources =
         Map.of("cpu", new Quantity("64"), "memory", new Quantity("256Gi"));
     return new NodeBuilder()

@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.result;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -15,7 +16,10 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
     @JsonSubTypes.Type(Times.class),
     @JsonSubTypes.Type(Churn.class),
     @JsonSubTypes.Type(Idle.class),
-    @JsonSubTypes.Type(Growth.class)
+    @JsonSubTypes.Type(Growth.class),
+    @JsonSubTypes.Type(Sizes.class),
+    @JsonSubTypes.Type(Series.class),
+    @JsonSubTypes.Type(LargeCluster.class)
   })
   public sealed interface Figures {
     /** Returns them for a cell of the table. */
@@ -81,6 +85,51 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
                       pod.cpuPercent(),
                       pod.memoryMiB()))
           .collect(Collectors.joining("; "));
+    }
+  }
+
+  /** What pools of different sizes use. The others are compared with the first. */
+  public record Sizes(List<Size> pools) implements Figures {
+    /** The mean of a pool's pods, in the units of {@link Idle.Pod}. */
+    public record Size(String range, double cpuPercent, double memoryMiB) {}
+
+    @Override
+    public String text() {
+      return pools.stream()
+          .map(
+              p ->
+                  String.format(
+                      Locale.ROOT,
+                      "%s: %.2f %%, %.0f MiB",
+                      p.range(),
+                      p.cpuPercent(),
+                      p.memoryMiB()))
+          .collect(Collectors.joining("; "));
+    }
+  }
+
+  /** Services that were created one after the other, and stayed. */
+  public record Series(List<Long> firstAnswerMillis, long otherMoves) implements Figures {
+    @Override
+    public String text() {
+      return "%d Services, first answer: median %d ms, slowest %d ms; %d moves of other addresses"
+          .formatted(
+              firstAnswerMillis.size(),
+              Spread.of(firstAnswerMillis).median(),
+              slowest(),
+              otherMoves);
+    }
+
+    long slowest() {
+      return Collections.max(firstAnswerMillis);
+    }
+  }
+
+  /** A pool that has become ready among many Nodes. */
+  public record LargeCluster(long readySeconds, Growth leader) implements Figures {
+    @Override
+    public String text() {
+      return "Ready after %d s; the leader: %s".formatted(readySeconds, leader.text());
     }
   }
 

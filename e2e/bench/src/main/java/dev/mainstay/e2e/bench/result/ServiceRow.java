@@ -20,7 +20,10 @@ public enum ServiceRow {
   CHURN(MAINSTAY, 1, "50 Services created and deleted under load"),
   IDLE_CLUSTER(MAINSTAY, 1, "64 addresses in use, idle, Cluster"),
   IDLE_LOCAL(MAINSTAY, 1, "64 addresses in use, idle, Local"),
-  OTHER_SERVICES(MAINSTAY, 1, "5 000 Services of other types");
+  OTHER_SERVICES(MAINSTAY, 1, "5 000 Services of other types"),
+  LARGE_RANGES(MAINSTAY, 1, "pools of three sizes with 5 Services each, idle"),
+  MANY_SERVICES(MAINSTAY, 100, "Services created one after the other in a /24"),
+  MANY_NODES(MAINSTAY, 1, "a new pool with the default selector among 500 Nodes");
 
   /** What gives a Service its address. The versions are those of the modules in {@code e2e/lab}. */
   public enum Provider {
@@ -61,6 +64,11 @@ public enum ServiceRow {
   /** Returns the default number of runs. */
   public int runs() {
     return runs;
+  }
+
+  /** Whether it needs a cluster with a /16 and with IPv6. Such a row makes its own pools. */
+  public boolean needsWideSubnets() {
+    return this == LARGE_RANGES || this == MANY_SERVICES || this == MANY_NODES;
   }
 
   String what() {

@@ -3,6 +3,9 @@ package dev.mainstay.e2e.bench.result;
 import dev.mainstay.e2e.bench.result.ServiceResult.Churn;
 import dev.mainstay.e2e.bench.result.ServiceResult.Growth;
 import dev.mainstay.e2e.bench.result.ServiceResult.Idle;
+import dev.mainstay.e2e.bench.result.ServiceResult.LargeCluster;
+import dev.mainstay.e2e.bench.result.ServiceResult.Series;
+import dev.mainstay.e2e.bench.result.ServiceResult.Sizes;
 import dev.mainstay.e2e.bench.result.ServiceResult.Times;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +30,9 @@ public final class ServicesSection {
       - **Idle** is the pool's pod on each node for a minute, without kube-proxy: its share of one core, and its working set.
       - The 5 000 Services are headless and have no selector. The memory is the highest working set of the operator's leader
         in the half minute before and after them.
+      - The rows with a /24 or with 500 Nodes have pools of their own, in a dual-stack cluster whose nodes are also in a /16.
+        The three pools run in the same minute, and each figure is the mean of a pool's pods.
+      - Of the 500 Nodes, 495 have no machine and are not ready. The memory is measured as for the 5 000 Services.
       """;
 
   private ServicesSection() {}
@@ -71,7 +77,21 @@ public final class ServicesSection {
       case Idle idle ->
           verdict("2 % on each node", idle.pods().stream().allMatch(pod -> pod.cpuPercent() <= 2));
       case Growth growth -> verdict("+10 MiB", growth.afterMiB() - growth.beforeMiB() <= 10);
+      case Sizes sizes -> verdict("at most a tenth above the first", costAlike(sizes.pools()));
+      case Series series ->
+          verdict("each 5 s, no move", series.slowest() <= 5000 && series.otherMoves() == 0);
+      case LargeCluster large -> verdict("below 110 MiB", large.leader().afterMiB() < 110);
     };
+  }
+
+  /** The tenth allows for the noise of one short measurement. */
+  private static boolean costAlike(List<Sizes.Size> pools) {
+    Sizes.Size first = pools.getFirst();
+    return pools.stream()
+        .allMatch(
+            p ->
+                p.cpuPercent() <= 1.1 * first.cpuPercent()
+                    && p.memoryMiB() <= 1.1 * first.memoryMiB());
   }
 
   private static String goal(ServiceRow row, Spread times, List<ServiceResult> all) {

@@ -39,14 +39,19 @@ record Costs(Mainstay mainstay, MainstayPool pool, KubernetesClient api) {
                 .mapToObj(i -> ServiceChanges.web("idle-" + i, local))
                 .toArray(WebService[]::new));
     pool.awaitHeld(MainstayPool.SIZE);
-    Waiting.sleep(SETTLE);
-    return new Idle(Parallel.map(mainstay.cluster().nodes(), this::atRest));
+    return new Idle(atRest(MainstayPool.NAME));
   }
 
-  private Idle.Pod atRest(LabNode node) {
-    List<Usage> before = poolContainers(node);
+  /** Measures the pod of this pool on each node. */
+  List<Idle.Pod> atRest(String poolName) {
+    Waiting.sleep(SETTLE);
+    return Parallel.map(mainstay.cluster().nodes(), node -> atRest(poolName, node));
+  }
+
+  private Idle.Pod atRest(String poolName, LabNode node) {
+    List<Usage> before = poolContainers(poolName, node);
     Waiting.sleep(AT_REST);
-    List<Usage> after = poolContainers(node);
+    List<Usage> after = poolContainers(poolName, node);
     return new Idle.Pod(
         node.name(),
         IntStream.range(0, after.size())
@@ -55,20 +60,21 @@ record Costs(Mainstay mainstay, MainstayPool pool, KubernetesClient api) {
         Math.round(after.stream().mapToLong(Usage::workingSetBytes).sum() / MIB));
   }
 
-  private List<Usage> poolContainers(LabNode node) {
+  private List<Usage> poolContainers(String poolName, LabNode node) {
     return Stream.of("keepalived", "agent")
         .map(
             name ->
                 new NodeUsage(mainstay.cluster(), node)
-                    .container("mainstay-pool-" + MainstayPool.NAME + "/" + name))
+                    .container("mainstay-pool-" + poolName + "/" + name))
         .toList();
   }
 
   /** Measures the leader's memory without and with thousands of Services that it does not serve. */
   Growth otherServices() {
-    LabNode leader = mainstay.replicas().leader();
-    String started = operator(leader).started();
-    long before = highestMiB(leader);
+    return leaderAround(this::createOtherServices);
+  }
+
+  private void createOtherServices() {
     Parallel.each(
         IntStream.range(0, AT_ONCE).boxed().toList(),
         first -> {
@@ -76,6 +82,14 @@ record Costs(Mainstay mainstay, MainstayPool pool, KubernetesClient api) {
             api.resource(headless(i)).create();
           }
         });
+  }
+
+  /** Measures the leader's memory before and after a change. */
+  Growth leaderAround(Runnable change) {
+    LabNode leader = mainstay.replicas().leader();
+    String started = operator(leader).started();
+    long before = highestMiB(leader);
+    change.run();
     long after = highestMiB(leader);
     if (!mainstay.replicas().leader().equals(leader)
         || !operator(leader).started().equals(started)) {

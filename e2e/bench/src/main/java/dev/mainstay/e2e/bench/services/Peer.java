@@ -5,10 +5,10 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KubeVip;
+import dev.mainstay.e2e.peers.MetalLb;
 import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +30,6 @@ record Peer(
     String address,
     String configuration)
     implements Balancer {
-  private static final String METALLB_IMAGE = "mainstay/lab-metallb:dev";
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** With a Lease for each Service, which kube-vip needs for the policy Local. */
@@ -59,21 +58,13 @@ record Peer(
         "");
   }
 
-  /** On layer 2. Its webhook only checks the configuration, and is left out. */
+  /** On layer 2. */
   static Peer metalLb(KubeadmCluster cluster) {
     String address = cluster.subnet().address(201);
-    String manifests =
-        Stream.of(output(METALLB_IMAGE).split("\n---\n", -1))
-            .filter(document -> !document.contains("\nkind: ValidatingWebhookConfiguration\n"))
-            .collect(Collectors.joining("\n---\n"))
-            .replaceAll(
-                "( +)image: \\S+/(controller|speaker):\\S+",
-                "$1image: " + METALLB_IMAGE + "\n$1command: [/$2]")
-            .replace("[/controller]", "[/controller, --webhook-mode=disabled]");
     return new Peer(
         cluster,
-        METALLB_IMAGE,
-        manifests,
+        MetalLb.IMAGE,
+        MetalLb.manifests(),
         "metallb-system",
         List.of("deployment/controller", "daemonset/speaker"),
         "http://127.0.0.1:17472/readyz",

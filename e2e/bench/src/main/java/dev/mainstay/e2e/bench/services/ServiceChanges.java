@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.services;
 
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.bench.result.ServiceResult.Churn;
+import dev.mainstay.e2e.bench.result.ServiceResult.Series;
 import dev.mainstay.e2e.bench.result.ServiceResult.Times;
 import dev.mainstay.e2e.lab.AddressWatch;
 import dev.mainstay.e2e.lab.OutageProbe;
@@ -14,7 +15,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -36,14 +40,34 @@ record ServiceChanges(Mainstay mainstay, MainstayPool pool, KubernetesClient api
 
   /** Measures the time from the creation of a Service to its first answer. */
   Times creation(boolean local, int runs) {
+    warmUp();
+    return new Times(
+        IntStream.range(0, runs).mapToObj(i -> creationMillis(web("new-" + i, local))).toList(),
+        LIMIT.toMillis());
+  }
+
+  /** Creates each Service when the one before it has answered, and deletes none. */
+  Series series(int count) {
+    warmUp();
+    AddressWatch watch = AddressWatch.start(mainstay.cluster(), mainstay.virtualIp());
+    Map<String, Instant> inUse = new HashMap<>(Map.of(mainstay.virtualIp(), Instant.now()));
+    List<Long> millis = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      long start = System.nanoTime();
+      String address = awaitAddress(create(web("series-" + i, i % 2 == 1)));
+      millis.add(Duration.ofNanos(firstAnswer(address) - start).toMillis());
+      inUse.put(address, Instant.now());
+      System.out.println("  " + address + " answers after " + millis.getLast() + " ms");
+    }
+    return new Series(millis, watch.stopAndCountLosses(inUse));
+  }
+
+  private void warmUp() {
     // The first watch of this process loads many classes. That must not count.
     api.services()
         .inNamespace("default")
         .withName("kubernetes")
         .waitUntilCondition(Objects::nonNull, LIMIT.toSeconds(), TimeUnit.SECONDS);
-    return new Times(
-        IntStream.range(0, runs).mapToObj(i -> creationMillis(web("new-" + i, local))).toList(),
-        LIMIT.toMillis());
   }
 
   private long creationMillis(WebService service) {
@@ -62,11 +86,8 @@ record ServiceChanges(Mainstay mainstay, MainstayPool pool, KubernetesClient api
     pool.awaitHeld(2);
     List<WebService> passing =
         IntStream.range(0, CHURN).mapToObj(i -> web("passing-" + i, i % 2 == 0)).toList();
-    // The watches of a node share one record, so all must start before anything happens.
-    List<AddressWatch> watches =
-        Stream.of(one, other, mainstay.virtualIp())
-            .map(a -> AddressWatch.start(mainstay.cluster(), a))
-            .toList();
+    AddressWatch ofServices = AddressWatch.start(mainstay.cluster(), one);
+    AddressWatch ofApi = AddressWatch.start(mainstay.cluster(), mainstay.virtualIp());
     Instant start = Instant.now();
     try (OutageProbe first = new ServiceProbe(one, 80).outages().patient().start();
         OutageProbe second = new ServiceProbe(other, 80).outages().patient().start();
@@ -77,20 +98,12 @@ record ServiceChanges(Mainstay mainstay, MainstayPool pool, KubernetesClient api
       pool.awaitHeld(2);
       List<OutageReport> reports = Stream.of(first, second, third).map(OutageProbe::stop).toList();
       reports.forEach(report -> System.out.println("  " + report.summary()));
-      List<Long> moves = watches.stream().map(watch -> losses(watch, start)).toList();
       return new Churn(
-          moves.get(0) + moves.get(1),
-          moves.get(2),
+          ofServices.stopAndCountLosses(Map.of(one, start, other, start)),
+          ofApi.stopAndCountLosses(Map.of(mainstay.virtualIp(), start)),
           reports.stream().mapToLong(OutageReport::failed).sum(),
           reports.stream().mapToLong(OutageReport::requests).sum());
     }
-  }
-
-  /** Ends the watch, and returns how often a node has lost the address. */
-  private static long losses(AddressWatch watch, Instant since) {
-    return watch.stop().changes().stream()
-        .filter(c -> !c.present() && c.at().isAfter(since))
-        .count();
   }
 
   private Service create(WebService service) {

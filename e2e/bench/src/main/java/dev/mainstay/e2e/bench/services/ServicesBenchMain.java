@@ -9,9 +9,11 @@ import dev.mainstay.e2e.bench.result.ServiceResult.Figures;
 import dev.mainstay.e2e.bench.result.ServiceRow;
 import dev.mainstay.e2e.bench.result.ServicesSection;
 import dev.mainstay.e2e.lab.Evidence;
+import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.WideSubnet;
 import dev.mainstay.e2e.services.Pools;
 import dev.mainstay.e2e.services.WebPods;
 import io.fabric8.kubernetes.client.Config;
@@ -26,22 +28,30 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures Services of type LoadBalancer. All rows use one cluster, and each is saved at once. */
+/** Measures Services of type LoadBalancer. Each row is saved at once. */
 public final class ServicesBenchMain {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final BenchFiles FILES =
       new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
 
-  private final KubeadmCluster cluster = Mainstay.threeNodes("bench-services").workers(2).start();
-  private final Mainstay mainstay = Mainstay.install(cluster, "addressPools.enabled=true");
-  private final List<LabNode> workers =
-      cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
-  private final MainstayPool pool = new MainstayPool(new Pools(cluster));
-  private final KubernetesClient api =
-      new KubernetesClientBuilder().withConfig(Config.fromKubeconfig(cluster.kubeconfig())).build();
+  private final KubeadmCluster cluster;
+  private final Mainstay mainstay;
+  private final List<LabNode> workers;
+  private final MainstayPool pool;
+  private final KubernetesClient api;
   private @Nullable Balancer installed;
 
-  private ServicesBenchMain() {}
+  /** Starts a cluster in place of the previous one. */
+  private ServicesBenchMain(Families families) {
+    cluster = Mainstay.threeNodes("bench-services").workers(2).families(families).start();
+    mainstay = Mainstay.install(cluster, "addressPools.enabled=true");
+    workers = cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
+    pool = new MainstayPool(new Pools(cluster));
+    api =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
+            .build();
+  }
 
   /** Exit code 1 if a row could not be measured, and 2 for wrong arguments. */
   public static void main(String[] args) throws IOException {
@@ -53,7 +63,7 @@ public final class ServicesBenchMain {
             "Every row has a result. Name rows to measure them anew.\n" + ServicesOptions.USAGE);
         writePage();
       } else {
-        new ServicesBenchMain().run(agenda, options);
+        runAll(agenda, options);
       }
     } catch (LabException e) {
       System.err.println("\nThe bench FAILED: " + e.getMessage());
@@ -72,7 +82,23 @@ public final class ServicesBenchMain {
     }
   }
 
-  private void run(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
+  private static void runAll(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
+    List<String> failed = new ArrayList<>();
+    for (boolean wide : List.of(false, true)) {
+      List<ServiceRow> rows =
+          agenda.stream().filter(row -> row.needsWideSubnets() == wide).toList();
+      if (!rows.isEmpty()) {
+        failed.addAll(
+            new ServicesBenchMain(wide ? Families.DUAL_STACK : Families.IPV4).run(rows, options));
+      }
+    }
+    if (!failed.isEmpty()) {
+      throw new LabException("no new result for --rows " + String.join(",", failed));
+    }
+  }
+
+  /** Returns the rows that could not be measured. */
+  private List<String> run(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LIMIT);
     new WebPods(cluster).startOn(workers);
@@ -80,7 +106,7 @@ public final class ServicesBenchMain {
     for (ServiceRow row : agenda) {
       System.out.printf("row %d/%d: %s%n", agenda.indexOf(row) + 1, agenda.size(), row.id());
       try {
-        Figures figures = measure(row, prepare(row.provider()), options.runs().orElse(row.runs()));
+        Figures figures = measure(row, options.runs().orElse(row.runs()));
         System.out.println(row.id() + ": " + figures.text());
         save(new ServiceResult(row, Machine.now(), figures));
       } catch (RuntimeException e) {
@@ -90,14 +116,12 @@ public final class ServicesBenchMain {
         cluster.faults().mendAll();
       }
     }
-    if (!failed.isEmpty()) {
-      throw new LabException("no new result for --rows " + String.join(",", failed));
-    }
+    api.close();
+    return failed;
   }
 
-  /** Removes what the previous row has left, and installs the provider. */
+  /** Installs the provider in place of that of the previous row. */
   private Balancer prepare(ServiceRow.Provider provider) {
-    api.services().inNamespace("default").withField("spec.type", "LoadBalancer").delete();
     Balancer wanted =
         switch (provider) {
           case MAINSTAY -> pool;
@@ -115,10 +139,19 @@ public final class ServicesBenchMain {
     return wanted;
   }
 
-  private Figures measure(ServiceRow row, Balancer balancer, int runs) {
+  private Figures measure(ServiceRow row, int runs) {
+    api.services().inNamespace("default").withField("spec.type", "LoadBalancer").delete();
     var power = new PowerLoss(cluster, workers);
     var changes = new ServiceChanges(mainstay, pool, api);
     var costs = new Costs(mainstay, pool, api);
+    var large = new LargePools(pool.pools(), costs, changes);
+    Balancer balancer = pool;
+    if (row.needsWideSubnets()) {
+      large.remove();
+      WideSubnet.addTo(cluster);
+    } else {
+      balancer = prepare(row.provider());
+    }
     return switch (row) {
       case POWER, POWER_KUBE_VIP, POWER_METALLB -> power.local(balancer, true, runs);
       case NO_API, NO_API_KUBE_VIP, NO_API_METALLB -> power.local(balancer, false, runs);
@@ -129,6 +162,9 @@ public final class ServicesBenchMain {
       case IDLE_CLUSTER -> costs.idle(false);
       case IDLE_LOCAL -> costs.idle(true);
       case OTHER_SERVICES -> costs.otherServices();
+      case LARGE_RANGES -> large.sizes();
+      case MANY_SERVICES -> large.manyServices(runs);
+      case MANY_NODES -> large.manyNodes();
     };
   }
 

@@ -7,6 +7,9 @@ import dev.mainstay.e2e.bench.result.ServiceResult.Churn;
 import dev.mainstay.e2e.bench.result.ServiceResult.Figures;
 import dev.mainstay.e2e.bench.result.ServiceResult.Growth;
 import dev.mainstay.e2e.bench.result.ServiceResult.Idle;
+import dev.mainstay.e2e.bench.result.ServiceResult.LargeCluster;
+import dev.mainstay.e2e.bench.result.ServiceResult.Series;
+import dev.mainstay.e2e.bench.result.ServiceResult.Sizes;
 import dev.mainstay.e2e.bench.result.ServiceResult.Times;
 import dev.mainstay.e2e.bench.result.ServiceRow.Provider;
 import java.nio.file.Path;
@@ -21,6 +24,11 @@ class ServicesSectionTest {
   private static final List<ServiceResult> RESULTS =
       List.of(
           result(ServiceRow.OTHER_SERVICES, new Growth(120, 131)),
+          result(
+              ServiceRow.LARGE_RANGES,
+              new Sizes(List.of(new Sizes.Size("32", 1, 40), new Sizes.Size("/24", 1.2, 40)))),
+          result(ServiceRow.MANY_SERVICES, new Series(List.of(900L, 5001L, 1000L), 0)),
+          result(ServiceRow.MANY_NODES, new LargeCluster(20, new Growth(100, 109))),
           result(ServiceRow.POWER, new Times(List.of(400L, 300L, 350L), 60_000)),
           result(ServiceRow.POWER_METALLB, new Times(List.of(3400L), 60_000)),
           result(ServiceRow.NO_API_KUBE_VIP, new Times(List.of(60_000L, 60_000L), 60_000)),
@@ -52,6 +60,9 @@ class ServicesSectionTest {
             | 50 Services created and deleted under load | Mainstay | 0 moves of other addresses, 0 of the API's; 0 of 9000 requests failed | none: met |
             | 64 addresses in use, idle, Local | Mainstay | a 1.5 %, 40 MiB; b 2.5 %, 41 MiB | 2 % on each node: **missed** |
             | 5 000 Services of other types | Mainstay | +11 MiB, from 120 to 131 MiB | +10 MiB: **missed** |
+            | pools of three sizes with 5 Services each, idle | Mainstay | 32: 1.00 %, 40 MiB; /24: 1.20 %, 40 MiB | at most a tenth above the first: **missed** |
+            | Services created one after the other in a /24 | Mainstay | 3 Services, first answer: median 1000 ms, slowest 5001 ms; 0 moves of other addresses | each 5 s, no move: **missed** |
+            | a new pool with the default selector among 500 Nodes | Mainstay | Ready after 20 s; the leader: +9 MiB, from 100 to 109 MiB | below 110 MiB: met |
 
             """);
   }
