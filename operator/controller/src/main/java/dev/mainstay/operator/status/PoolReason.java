@@ -30,6 +30,7 @@ public enum PoolReason implements Reason {
   NO_POOL("NoPool"),
   POOL_NOT_READY("PoolNotReady"),
   POOL_FULL("PoolFull"),
+  TOO_MANY_ADDRESSES("TooManyAddresses"),
   NAMESPACE_NOT_ALLOWED("NamespaceNotAllowed"),
   ADDRESS_NOT_IN_POOL("AddressNotInPool"),
   ADDRESS_TAKEN("AddressTaken"),

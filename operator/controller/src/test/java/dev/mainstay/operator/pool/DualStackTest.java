@@ -44,13 +44,13 @@ class DualStackTest {
           dualStack=Prefer address=2001:db8::999                                | AddressNotInPool 192.0.2.200
           dualStack=Prefer pool=six                                             | Assigned 2001:db8::300
           dualStack=Require pool=six                                            | NoPool 2001:db8::300
-          families=IPv6 pool=whole                                              | PoolNotReady
+          families=IPv6 pool=wrong                                              | PoolNotReady
           families=IPv6 address=192.0.2.200                                     | InvalidRequest
           """)
   void serviceGetsOneAddressOfEachFamily(String words, String outcome) {
     // Given
     sim.pool("lan", BOTH).pool("six", "addresses: ['2001:db8::300']");
-    sim.pool("whole", "addresses: ['2001:db8::/64']").settle();
+    sim.pool("wrong", "addresses: ['2001:db8::11/64']").settle();
 
     // When
     sim.service("web", words).settle();

@@ -4,6 +4,7 @@ import dev.mainstay.operator.pool.plan.AddressMistakes;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.PoolReason;
@@ -69,7 +70,7 @@ final class AddressSearch {
     if (address.isPresent()) {
       return listing(service, address.get())
           .map(offer -> take(new Grant(service, offer, address.get())))
-          .orElseGet(() -> unlisted(service, address.get()));
+          .orElseGet(() -> skipped(address.get()).or(() -> unlisted(service, address.get())));
     }
     return partner(service, family)
         .map(shared -> take(new Grant(service, shared.offer(), shared.address())))
@@ -81,6 +82,17 @@ final class AddressSearch {
     return offers.stream()
         .filter(offer -> service.wish().allows(offer.pool()) && offer.listed().contains(address))
         .min(Comparator.comparing(offer -> offer.problem().isPresent()));
+  }
+
+  private Optional<Problem> skipped(IpAddress address) {
+    return offers.stream()
+        .flatMap(offer -> Stream.ofNullable(offer.skipped().get(address)))
+        .findFirst()
+        .flatMap(
+            owner ->
+                problem(
+                    PoolReason.ADDRESS_TAKEN,
+                    "%s %s. Ask for another address.".formatted(address, owner)));
   }
 
   private static Optional<Problem> unlisted(Request service, IpAddress address) {
@@ -136,7 +148,7 @@ final class AddressSearch {
   /** A pool whose addresses cannot be read may be the one that is meant. */
   private static boolean fits(Request service, PoolCapacity offer, Family family) {
     if (!offer.listed().isEmpty()) {
-      return offer.listed().stream().anyMatch(address -> address.family() == family);
+      return offer.listed().has(family);
     }
     return offer.pool().borrows()
         ? family == service.families().getFirst()
@@ -159,9 +171,9 @@ final class AddressSearch {
   }
 
   private Optional<Problem> from(Request service, PoolCapacity offer, Family family) {
-    Stream<IpAddress> usable = offer.usable().stream().filter(a -> a.family() == family);
+    AddressSet usable = offer.usable().only(family);
     if (offer.pool().borrows()) {
-      List<Grant> all = usable.map(address -> new Grant(service, offer, address)).toList();
+      List<Grant> all = usable.stream().map(address -> new Grant(service, offer, address)).toList();
       return all.stream()
           .min(Comparator.comparing(grant -> grants.objection(grant).isPresent()))
           .map(this::take)
@@ -172,10 +184,14 @@ final class AddressSearch {
     busy.addAll(offer.nodes().foreign().keySet());
     busy.addAll(offer.pool().ledger().used());
     grants.all().forEach(grant -> busy.add(grant.address()));
-    // The longer an address has been free, the fewer clients still know it.
-    return usable
-        .filter(address -> !busy.contains(address))
-        .min(Comparator.comparingInt(offer.pool().ledger().freed()::indexOf))
+    AddressSet free = usable.minus(AddressSet.of(busy));
+    // Any other address makes keepalived reload.
+    AddressSet prepared = free.within(AddressSet.of(offer.prepared()));
+    return offer
+        .pool()
+        .ledger()
+        .longestFreeFirst(prepared.isEmpty() ? free : prepared)
+        .findFirst()
         .map(address -> take(new Grant(service, offer, address)))
         .orElseGet(
             () ->
@@ -197,7 +213,8 @@ final class AddressSearch {
                     offer.usable().contains(wanted.address()) ? Optional.empty() : notReady(offer))
             .or(() -> elsewhere(wanted))
             .or(() -> grants.objection(wanted))
-            .or(() -> stillShown(wanted));
+            .or(() -> stillShown(wanted))
+            .or(() -> grants.limit(wanted));
     if (problem.isEmpty()) {
       grants.put(wanted);
     }
@@ -211,9 +228,7 @@ final class AddressSearch {
           "%s does not serve the namespace %s. Add it to spec.namespaces there, or use another pool."
               .formatted(offer.pool().subject(), service.namespace()));
     }
-    return offer.usable().stream().anyMatch(a -> a.family() == family)
-        ? Optional.empty()
-        : notReady(offer);
+    return offer.usable().has(family) ? Optional.empty() : notReady(offer);
   }
 
   private static Optional<Problem> notReady(PoolCapacity offer) {

@@ -1,10 +1,15 @@
 package dev.mainstay.operator.pool.assign;
 
+import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.PoolReason;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The addresses that are given so far in one round. A Service has at most one of each family. */
@@ -24,6 +29,31 @@ final class Grants {
 
   Stream<Grant> all() {
     return byService.values().stream();
+  }
+
+  /** Present if the address would be one more than all pools together may have in use. */
+  Optional<Problem> limit(Grant wanted) {
+    Key replaced = new Key(wanted.service().uid(), wanted.address().family());
+    Set<IpAddress> used = new HashSet<>();
+    byService.forEach(
+        (key, grant) -> {
+          if (!key.equals(replaced) && !grant.offer().pool().borrows()) {
+            used.add(grant.address());
+          }
+        });
+    if (wanted.offer().pool().borrows()
+        || used.contains(wanted.address())
+        || used.size() < PoolPolicy.MOST_IN_USE) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Problem(
+            PoolReason.TOO_MANY_ADDRESSES,
+            "the pools of this cluster have %d addresses in use, and VRRP has no router ids for more."
+                    .formatted(used.size())
+                + " Delete a Service, or share an address by the annotation "
+                + AddressRequest.SHARING_KEY
+                + "."));
   }
 
   /** Why the Service cannot use the address beside those that have it; empty if it can. */

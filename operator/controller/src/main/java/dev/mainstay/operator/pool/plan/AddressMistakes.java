@@ -1,15 +1,34 @@
 package dev.mainstay.operator.pool.plan;
 
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import java.net.InetAddress;
+import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with an address in a range or in a wish. Each text ends a sentence about the field.
  */
 public final class AddressMistakes {
   private static final Pattern MAPPED = Pattern.compile("(?i)(?<![\\p{XDigit}:])[0:]+:ffff:");
+
+  private static final List<Kind> KINDS =
+      List.of(
+          Kind.of("unspecified", "0.0.0.0/32", "::/128"),
+          Kind.of("loopback", "127.0.0.0/8", "::1/128"),
+          Kind.of("link-local", "169.254.0.0/16", "fe80::/10"),
+          Kind.of("multicast", "224.0.0.0/4", "ff00::/8"),
+          // It has the IPv4-mapped addresses.
+          Kind.of("reserved", "::/80"));
+
+  private record Kind(String name, AddressSet addresses) {
+    static Kind of(String name, String... prefixes) {
+      return new Kind(
+          name, AddressSet.union(Stream.of(prefixes).map(IpPrefix::of).map(AddressSet::of)));
+    }
+  }
 
   private AddressMistakes() {}
 
@@ -35,23 +54,18 @@ public final class AddressMistakes {
 
   /** Why no client could reach a Service on this address. */
   public static Optional<String> ofKind(IpAddress address) {
-    return kind(address.inet())
-        .map(
-            kind ->
-                "has the %s address %s. Choose a free address of the nodes' subnet."
-                    .formatted(kind, address));
+    return ofKind(AddressSet.of(List.of(address)));
   }
 
-  private static Optional<String> kind(InetAddress address) {
-    if (address.isLoopbackAddress()) {
-      return Optional.of("loopback");
+  static Optional<String> ofKind(AddressSet range) {
+    for (Kind kind : KINDS) {
+      AddressSet wrong = range.within(kind.addresses);
+      if (!wrong.isEmpty()) {
+        return Optional.of(
+            "has the %s address %s. Choose a free address of the nodes' subnet."
+                .formatted(kind.name, wrong.first()));
+      }
     }
-    if (address.isLinkLocalAddress()) {
-      return Optional.of("link-local");
-    }
-    if (address.isMulticastAddress()) {
-      return Optional.of("multicast");
-    }
-    return address.isAnyLocalAddress() ? Optional.of("unspecified") : Optional.empty();
+    return Optional.empty();
   }
 }

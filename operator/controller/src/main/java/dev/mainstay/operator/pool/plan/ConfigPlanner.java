@@ -1,7 +1,9 @@
 package dev.mainstay.operator.pool.plan;
 
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
@@ -62,7 +64,8 @@ public final class ConfigPlanner {
             .map(Seat::node)
             .collect(Collectors.toSet());
     List<String> speakers = membership.speakers().stream().filter(seated::contains).toList();
-    return new PoolConfig(slot, interval, speakers, instances, uses);
+    return new PoolConfig(
+        slot, interval, speakers, instances, uses, NodeStates.NONE, offer.claimed());
   }
 
   /**
@@ -91,7 +94,22 @@ public final class ConfigPlanner {
         .or(
             () ->
                 old.flatMap(instance -> instance.seat(node.name()))
-                    .filter(seat -> !nodes.hasLostIpv6(node, seat)));
+                    .filter(seat -> !nodes.hasLostIpv6(node, seat)))
+        .or(() -> old.isEmpty() ? seatWhileSilent(nodes, node, address) : Optional.empty());
+  }
+
+  /** A reserve grows while a node is down, too. With a seat, it need not join when it returns. */
+  private static Optional<Seat> seatWhileSilent(PoolNodes nodes, Node node, IpAddress address) {
+    if (nodes.report(node).isPresent() || nodes.reports().isEmpty()) {
+      return Optional.empty();
+    }
+    return nodes.pool().instances().stream()
+        .filter(other -> other.seat(node.name()).isPresent())
+        .filter(
+            other ->
+                Subnets.parts(nodes, AddressSet.of(List.of(address, other.address()))).size() == 1)
+        .findFirst()
+        .flatMap(other -> other.seat(node.name()));
   }
 
   /**

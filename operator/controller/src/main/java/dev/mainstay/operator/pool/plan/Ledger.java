@@ -1,12 +1,13 @@
 package dev.mainstay.operator.pool.plan;
 
 import dev.mainstay.api.v1alpha1.AddressPoolSpec;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Who has which address of a pool. It is stored before a Service is told, and only if nobody else
@@ -18,6 +19,9 @@ import java.util.Set;
 public record Ledger(AddressPoolSpec spec, List<Lease> leases, List<IpAddress> freed) {
   /** Its key in the pool's ConfigMap. */
   public static final String KEY = "leases.json";
+
+  /** The list would grow for ever in a large range. A forgotten address counts as never used. */
+  private static final int MOST_FREED = 256;
 
   public Ledger {
     Objects.requireNonNull(spec);
@@ -48,11 +52,18 @@ public record Ledger(AddressPoolSpec spec, List<Lease> leases, List<IpAddress> f
   }
 
   /** The ledger with these leases. {@code listed}: the pool's addresses; others are forgotten. */
-  public Ledger next(AddressPoolSpec now, List<Lease> granted, Collection<IpAddress> listed) {
+  public Ledger next(AddressPoolSpec now, List<Lease> granted, AddressSet listed) {
     Set<IpAddress> free = new LinkedHashSet<>(freed);
     free.addAll(used());
     granted.forEach(lease -> free.remove(lease.address()));
-    free.retainAll(listed);
-    return new Ledger(now, granted, List.copyOf(free));
+    free.removeIf(address -> !listed.contains(address));
+    return new Ledger(
+        now, granted, free.stream().skip(Math.max(0, free.size() - MOST_FREED)).toList());
+  }
+
+  /** The longer an address has been free, the fewer clients still know it. */
+  public Stream<IpAddress> longestFreeFirst(AddressSet free) {
+    return Stream.concat(
+        free.minus(AddressSet.of(freed)).stream(), freed.stream().filter(free::contains));
   }
 }

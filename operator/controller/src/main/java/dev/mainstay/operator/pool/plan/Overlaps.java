@@ -1,102 +1,136 @@
 package dev.mainstay.operator.pool.plan;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpPrefix;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
-/** Finds who else has an address of a pool. */
-final class Overlaps {
-  private Overlaps() {}
+/**
+ * Who else has addresses of a pool. Each owner is the end of a sentence.
+ *
+ * @param skipped by address, the nodes and endpoints that an IPv6 range leaves out
+ * @param conflicts all others, which stall the pool
+ */
+record Overlaps(Map<IpAddress, String> skipped, List<Conflict> conflicts) {
+  record Conflict(AddressSet addresses, String owner) {}
 
   /**
-   * By address, its other owner, as the end of a sentence.
+   * Finds them.
    *
    * @param older what the older pools offer
    * @param all the pools
    */
-  static Map<IpAddress, String> of(
+  static Overlaps of(
       PoolNodes nodes,
-      List<IpAddress> listed,
+      AddressSet named,
       List<PoolCapacity> older,
       List<Pool> all,
       Cluster cluster) {
     Pool pool = nodes.pool();
-    Map<IpAddress, String> owners = new HashMap<>();
-    // An edit of an older pool takes nothing from a pool that has the address already.
-    Set<IpAddress> owned = pool.owned();
-    for (PoolCapacity offer : older) {
-      offer.listed().stream()
-          .filter(address -> !owned.contains(address))
-          .forEach(address -> owners.putIfAbsent(address, "belongs to " + offer.pool().subject()));
-    }
+    Map<IpAddress, String> skipped =
+        pool.borrows() ? Map.of() : skipped(nodes, named.only(Family.IPV6), cluster);
+    AddressSet claimed = claimed(pool);
+    List<Conflict> found = new ArrayList<>();
+    BiConsumer<AddressSet, String> check =
+        (theirs, owner) -> found.add(new Conflict(named.within(theirs), owner));
+    // A pool with the addresses of an endpoint may lie within an IPv6 range.
+    BiConsumer<AddressSet, Pool> checkPool =
+        (theirs, other) ->
+            check.accept(
+                other.borrows() ? theirs.minus(AddressSet.of(skipped.keySet())) : theirs,
+                "belongs to " + other.subject());
     for (Pool other : all) {
       if (!other.name().equals(pool.name())) {
-        other.owned().forEach(address -> owners.put(address, "belongs to " + other.subject()));
+        checkPool.accept(pool.borrows() ? AddressSet.of(other.owned()) : claimed(other), other);
       }
     }
-    Map<IpAddress, String> found = new LinkedHashMap<>();
-    for (IpAddress address : listed) {
-      Optional.ofNullable(owners.get(address))
-          .or(
-              () ->
-                  pool.borrows()
-                      ? Optional.empty()
-                      : inCluster(address, owned.contains(address), nodes, cluster))
-          .ifPresent(owner -> found.put(address, owner));
+    // An edit of an older pool takes nothing from a pool that has the address already.
+    older.forEach(offer -> checkPool.accept(offer.listed().minus(claimed), offer.pool()));
+    if (!pool.borrows()) {
+      Map<IpAddress, String> hosts = hosts(nodes, named, claimed, cluster);
+      hosts.keySet().removeAll(skipped.keySet());
+      hosts.forEach((address, owner) -> check.accept(AddressSet.range(address, address), owner));
+      cluster.nodes().stream()
+          .flatMap(node -> node.podCidrs().stream())
+          .forEach(range -> check.accept(AddressSet.of(range), "lies in the pod range " + range));
+      cluster
+          .serviceRanges()
+          .forEach(
+              range -> check.accept(AddressSet.of(range), "lies in the Service range " + range));
     }
-    return found;
+    return new Overlaps(skipped, found.stream().filter(c -> !c.addresses.isEmpty()).toList());
   }
 
-  private static Optional<String> inCluster(
-      IpAddress address, boolean owned, PoolNodes nodes, Cluster cluster) {
+  /** Of all conflicts. */
+  AddressSet addresses() {
+    return AddressSet.union(conflicts.stream().map(Conflict::addresses));
+  }
+
+  /** A configuration of the last release has no ranges, but an instance for each address. */
+  private static AddressSet claimed(Pool pool) {
+    return storedRanges(pool).plus(AddressSet.of(pool.owned()));
+  }
+
+  static AddressSet storedRanges(Pool pool) {
+    return pool.config().map(PoolConfig::ranges).orElse(AddressSet.EMPTY);
+  }
+
+  /** An address in use is never skipped, and neither are all addresses: both are conflicts. */
+  private static Map<IpAddress, String> skipped(PoolNodes nodes, AddressSet ipv6, Cluster cluster) {
+    if (ipv6.isEmpty()) {
+      return Map.of();
+    }
+    Map<IpAddress, String> hosts = hosts(nodes, ipv6, AddressSet.EMPTY, cluster);
+    // A node that is down reports nothing, and its Node may list only an IPv4 address.
+    nodes.pool().instances().stream()
+        .flatMap(instance -> instance.seats().stream())
+        .distinct()
+        .filter(seat -> ipv6.contains(seat.source()))
+        .forEach(seat -> hosts.putIfAbsent(seat.source(), "is an address of node " + seat.node()));
+    nodes.pool().ledger().used().forEach(hosts::remove);
+    return hosts.size() < ipv6.size() ? hosts : Map.of();
+  }
+
+  /** The virtual IPs and the nodes' addresses among {@code named}. */
+  private static Map<IpAddress, String> hosts(
+      PoolNodes nodes, AddressSet named, AddressSet claimed, Cluster cluster) {
+    Map<IpAddress, String> hosts = new TreeMap<>();
+    String virtualIp = "is a virtual IP of ControlPlaneEndpoint ";
+    cluster.virtualIps().forEach((address, name) -> hosts.put(address, virtualIp + name));
     // An endpoint that asks for an address of a pool is refused, so the pool goes on.
-    Optional<String> endpoint =
-        Optional.ofNullable(cluster.virtualIps().get(address))
-            .or(
-                () ->
-                    cluster.endpoints().stream()
-                        .filter(e -> !owned && Cluster.addresses(e).contains(address))
-                        .map(e -> e.getMetadata().getName())
-                        .findFirst());
-    if (endpoint.isPresent()) {
-      return endpoint.map(name -> "is a virtual IP of ControlPlaneEndpoint " + name);
+    for (ControlPlaneEndpoint endpoint : cluster.endpoints()) {
+      Cluster.addresses(endpoint).stream()
+          .filter(address -> !claimed.contains(address))
+          .forEach(
+              address -> hosts.putIfAbsent(address, virtualIp + endpoint.getMetadata().getName()));
     }
     for (Node node : cluster.nodes()) {
-      if (node.lists(address)) {
+      for (IpAddress address : IpAddress.parseAll(node.addresses())) {
         // A kubelet takes the first address of the interface, and with IPv6 that is the newest.
         String advice =
-            owned
+            claimed.contains(address)
                 ? " (if its kubelet has taken it from the pool, just start that with --node-ip=<the node's own address>)"
                 : "";
-        return Optional.of("is an address of node " + node.name() + advice);
-      }
-      Optional<String> inPods = within(address, node.podCidrs(), "pod");
-      if (inPods.isPresent()) {
-        return inPods;
+        hosts.putIfAbsent(address, "is an address of node " + node.name() + advice);
       }
     }
     // It may be the API's address, added by hand or by kube-vip. The pool's filter would block it.
-    return nodes.reports().values().stream()
-        .filter(
-            r ->
-                r.interfaces().stream()
-                    .flatMap(nic -> nic.addresses().stream())
-                    .anyMatch(own -> own.address().equals(address)))
-        .findFirst()
-        .map(report -> "is on an interface of node " + report.node())
-        .or(() -> within(address, cluster.serviceRanges(), "Service"));
-  }
-
-  private static Optional<String> within(IpAddress address, List<IpPrefix> ranges, String what) {
-    return ranges.stream()
-        .filter(range -> range.contains(address))
-        .findFirst()
-        .map(range -> "lies in the %s range %s".formatted(what, range));
+    for (PoolReport report : nodes.reports().values()) {
+      report.interfaces().stream()
+          .flatMap(nic -> nic.addresses().stream())
+          .forEach(
+              own ->
+                  hosts.putIfAbsent(own.address(), "is on an interface of node " + report.node()));
+    }
+    hosts.keySet().removeIf(address -> !named.contains(address));
+    return hosts;
   }
 }

@@ -3,17 +3,16 @@ package dev.mainstay.operator.pool.plan;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.status.PoolReason;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,21 +25,26 @@ public final class PoolPolicy {
   /** Name of the chart's ValidatingAdmissionPolicy, and of its binding. */
   public static final String ADMISSION_POLICY = "mainstay-reserved-ports";
 
-  /** Each address needs one of VRRP's 255 router ids, and the rest is left to the endpoints. */
-  static final int MOST_ADDRESSES = 192;
+  /** In all pools. Each needs one of VRRP's 255 router ids, as do reserves and endpoints. */
+  public static final int MOST_IN_USE = 192;
 
   private final List<Pool> pools;
   private final Cluster cluster;
   private final List<PoolCapacity> offers = new ArrayList<>();
+  private final int used;
+  private final Reserve reserve;
 
-  private PoolPolicy(List<Pool> pools, Cluster cluster) {
-    this.pools = pools;
+  private PoolPolicy(List<PoolNodes> all, Cluster cluster) {
+    this.pools = all.stream().map(PoolNodes::pool).toList();
     this.cluster = cluster;
+    this.used =
+        pools.stream().filter(p -> !p.borrows()).mapToInt(p -> p.ledger().used().size()).sum();
+    this.reserve = new Reserve(all, used);
   }
 
   /** {@code all}: oldest pool first, which wins if two want the same. */
   public static List<PoolCapacity> offers(List<PoolNodes> all, Cluster cluster) {
-    var policy = new PoolPolicy(all.stream().map(PoolNodes::pool).toList(), cluster);
+    var policy = new PoolPolicy(all, cluster);
     for (PoolNodes nodes : all) {
       policy.offers.add(nodes.pool().borrows() ? policy.borrowed(nodes) : policy.ranges(nodes));
     }
@@ -50,23 +54,18 @@ public final class PoolPolicy {
   private PoolCapacity ranges(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Ranges ranges = Ranges.of(pool.spec().addresses());
-    // A prefix may end with the broadcast address of the nodes' subnet, or begin with that of its
-    // routers.
-    List<IpAddress> listed =
-        ranges.addresses().stream()
-            .filter(address -> nodes.subnets().noneMatch(subnet -> subnet.reserves(address)))
-            .toList();
-    Map<IpAddress, String> overlaps = Overlaps.of(nodes, listed, offers, pools, cluster);
+    AddressSet named = ranges.addresses().minus(Subnets.reserved(nodes));
+    Overlaps overlaps = Overlaps.of(nodes, named, offers, pools, cluster);
+    AddressSet listed = named.minus(AddressSet.of(overlaps.skipped().keySet()));
     Optional<Problem> fault =
         ranges
             .mistake()
             .map(mistake -> problem(pool, PoolReason.INVALID_RANGE, mistake))
             .or(() -> overlap(pool, overlaps))
             .or(() -> noSlot(nodes))
-            .or(() -> noRouterIds(pool, listed))
             .or(() -> noNodes(nodes))
             .or(() -> ipvs(nodes));
-    List<IpAddress> outside = Subnets.outside(nodes, listed);
+    AddressSet outside = Subnets.outside(nodes, listed);
     Optional<Problem> problem =
         fault.or(
             () ->
@@ -78,21 +77,34 @@ public final class PoolPolicy {
                                 pool,
                                 PoolReason.ADDRESS_OUTSIDE_SUBNET,
                                 Subnets.explain(nodes, outside))));
-    List<IpAddress> working =
-        listed.stream()
-            .filter(_ -> fault.isEmpty() && !pool.deleted())
-            .filter(address -> outside.stream().noneMatch(o -> o.family() == address.family()))
-            .toList();
+    AddressSet open =
+        AddressSet.union(
+            Stream.of(Family.values())
+                .filter(family -> fault.isEmpty() && !pool.deleted() && !outside.has(family))
+                .map(ranges.addresses()::only));
+    AddressSet working = listed.within(open);
+    AddressSet lost = overlaps.addresses();
     Predicate<IpAddress> keeps = address -> !cluster.virtualIps().containsKey(address);
-    Stream<IpAddress> kept =
-        pool.instances().stream()
-            .map(PoolConfig.Instance::address)
-            .filter(address -> ranges.mistake().isPresent() || listed.contains(address))
-            .filter(address -> !overlaps.containsKey(address) && keeps.test(address));
-    List<IpAddress> prepared = Stream.concat(working.stream(), kept).distinct().toList();
-    // The nodes look for foreign owners while they join.
-    List<IpAddress> usable = pool.speakers().isEmpty() ? List.of() : working;
-    return new PoolCapacity(nodes, listed, prepared, usable, problem, Optional.empty(), keeps);
+    AddressSet kept =
+        AddressSet.of(
+            pool.instances().stream().map(PoolConfig.Instance::address).filter(keeps).toList());
+    AddressSet claimed = Overlaps.storedRanges(pool);
+    if (ranges.mistake().isEmpty()) {
+      kept = listed.within(kept).minus(lost);
+      claimed = ranges.addresses().within(open.plus(claimed)).minus(lost);
+    }
+    return new PoolCapacity(
+        nodes,
+        listed,
+        overlaps.skipped(),
+        claimed,
+        MOST_IN_USE - used + pool.ledger().used().size(),
+        reserve.next(nodes, kept, working),
+        // The nodes look for foreign owners while they join.
+        pool.speakers().isEmpty() ? AddressSet.EMPTY : working,
+        problem,
+        Optional.empty(),
+        keeps);
   }
 
   private PoolCapacity borrowed(PoolNodes nodes) {
@@ -106,17 +118,16 @@ public final class PoolPolicy {
               "spec.controlPlaneEndpoint names %s, and there is no such ControlPlaneEndpoint."
                       .formatted(pool.spec().controlPlaneEndpoint())
                   + " Name one of: kubectl get controlplaneendpoints");
-      return new PoolCapacity(
+      return PoolCapacity.borrowed(
           nodes,
-          List.of(),
-          List.of(),
-          List.of(),
+          AddressSet.EMPTY,
+          AddressSet.EMPTY,
           Optional.of(missing),
           Optional.empty(),
           _ -> false);
     }
     ControlPlaneEndpoint endpoint = found.get();
-    List<IpAddress> listed = Cluster.addresses(endpoint);
+    AddressSet listed = AddressSet.of(Cluster.addresses(endpoint));
     Optional<Problem> danger = unguarded(pool).or(() -> ipvs(nodes));
     Optional<Problem> problem =
         danger
@@ -134,11 +145,10 @@ public final class PoolPolicy {
                 .filter(vip -> vip.holder() != null)
                 .map(VirtualIPStatus::address)
                 .toList());
-    return new PoolCapacity(
+    return PoolCapacity.borrowed(
         nodes,
         listed,
-        List.of(),
-        problem.isEmpty() && !pool.deleted() && checked ? held : List.of(),
+        problem.isEmpty() && !pool.deleted() && checked ? AddressSet.of(held) : AddressSet.EMPTY,
         problem,
         Optional.of(ReservedPorts.of(endpoint, cluster)),
         address -> danger.isEmpty() && listed.contains(address));
@@ -170,19 +180,19 @@ public final class PoolPolicy {
             + " kube-ipvs0");
   }
 
-  private static Optional<Problem> overlap(Pool pool, Map<IpAddress, String> overlaps) {
+  private static Optional<Problem> overlap(Pool pool, Overlaps overlaps) {
     String field = pool.borrows() ? "spec.controlPlaneEndpoint" : "spec.addresses";
     String remedy =
         pool.borrows()
             ? "Delete one of the two pools."
             : "Take %s out of the pool, or away from there."
-                .formatted(Problem.some(overlaps.keySet()));
-    return overlaps.entrySet().stream()
+                .formatted(Problem.some(overlaps.addresses().entries()));
+    return overlaps.conflicts().stream()
         .findFirst()
         .map(
             first ->
                 "%s has %s, which %s. %s"
-                    .formatted(field, first.getKey(), first.getValue(), remedy))
+                    .formatted(field, first.addresses().first(), first.owner(), remedy))
         .map(text -> problem(pool, PoolReason.ADDRESS_OVERLAP, text));
   }
 
@@ -194,21 +204,6 @@ public final class PoolPolicy {
         "each pool needs a port of its own, and all %d are in use. Add the addresses to another"
                 .formatted(PoolSlot.COUNT)
             + " pool, or delete one.");
-  }
-
-  private Optional<Problem> noRouterIds(Pool pool, List<IpAddress> listed) {
-    Set<IpAddress> others = new HashSet<>();
-    offers.forEach(offer -> others.addAll(offer.prepared()));
-    pools.stream()
-        .filter(p -> !p.name().equals(pool.name()))
-        .forEach(p -> others.addAll(p.owned()));
-    return when(
-        others.size() + listed.size() > MOST_ADDRESSES && !pool.owned().containsAll(listed),
-        pool,
-        PoolReason.NO_SLOT,
-        "spec.addresses has %d addresses, and the other pools have %d. VRRP has router ids for %d."
-                .formatted(listed.size(), others.size(), MOST_ADDRESSES)
-            + " Make a pool smaller.");
   }
 
   private static Optional<Problem> noNodes(PoolNodes nodes) {

@@ -1,23 +1,16 @@
 package dev.mainstay.operator.pool.plan;
 
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
-import java.math.BigInteger;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The addresses of {@code spec.addresses} in their order, or what is wrong with an entry. */
-public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
-  /** Each address costs packets and CPU time on every node of the pool. */
-  public static final int MOST = 64;
-
+public record Ranges(AddressSet addresses, Optional<String> mistake) {
   public static Ranges of(List<String> entries) {
-    Set<IpAddress> all = new LinkedHashSet<>();
+    AddressSet all = AddressSet.EMPTY;
     for (int i = 0; i < entries.size(); i++) {
       Ranges entry = entry(entries.get(i).strip());
       if (entry.mistake.isPresent()) {
@@ -25,11 +18,9 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
             "spec.addresses[%d] %s %s"
                 .formatted(i, Problem.quoted(entries.get(i)), entry.mistake.get()));
       }
-      all.addAll(entry.addresses);
+      all = all.plus(entry.addresses);
     }
-    return all.size() > MOST
-        ? wrong("spec.addresses " + tooMany(BigInteger.valueOf(all.size())))
-        : new Ranges(List.copyOf(all), Optional.empty());
+    return new Ranges(all, Optional.empty());
   }
 
   private static Ranges entry(String text) {
@@ -57,75 +48,29 @@ public record Ranges(List<IpAddress> addresses, Optional<String> mistake) {
     if (first.family() != last.family()) {
       return wrong("has ends of different families. Write one range for each family.");
     }
-    BigInteger count = number(last).subtract(number(first)).add(BigInteger.ONE);
-    return count.signum() <= 0
+    AddressSet range = AddressSet.range(first, last);
+    return range.isEmpty()
         ? wrong("ends before it begins. Write %s-%s.".formatted(last, first))
-        : span(first, count);
+        : checked(range);
   }
 
   private static Ranges prefix(IpPrefix prefix) {
-    IpAddress first = prefix.address();
-    BigInteger count = BigInteger.TWO.pow(first.family().bits() - prefix.length());
-    BigInteger offset = number(first).mod(count);
-    if (isSubnet(first, count)) {
-      return span(plus(first, offset.negate()), count);
-    }
-    return offset.signum() == 0
-        ? span(first, count)
+    AddressSet network = AddressSet.of(prefix);
+    return network.first().equals(prefix.address())
+        ? checked(network)
         : wrong(
             "does not begin at the start of its prefix. For this one address write %s, and for the"
-                    .formatted(first)
-                + " whole prefix %s/%d.".formatted(plus(first, offset.negate()), prefix.length()));
+                    .formatted(prefix.address())
+                + " whole prefix %s/%d.".formatted(network.first(), prefix.length()));
   }
 
-  private static Ranges span(IpAddress first, BigInteger count) {
-    if (isSubnet(first, count)) {
-      // The first addresses of a subnet are usually those of routers and servers.
-      IpAddress part = plus(first, count.shiftRight(1).min(BigInteger.valueOf(0x10000)));
-      return wrong(
-          AddressMistakes.ofKind(first)
-              .orElse(
-                  "has more than the %d addresses that a pool may have, because each has a VRRP instance. Name a free part of it, like %s-%s."
-                      .formatted(MOST, part, plus(part, BigInteger.valueOf(MOST / 2 - 1)))));
-    }
-    if (count.compareTo(BigInteger.valueOf(MOST)) > 0) {
-      return wrong(tooMany(count));
-    }
-    List<IpAddress> all =
-        IntStream.range(0, count.intValue())
-            .mapToObj(i -> plus(first, BigInteger.valueOf(i)))
-            .toList();
-    return all.stream()
-        .flatMap(address -> AddressMistakes.ofKind(address).stream())
-        .findFirst()
+  private static Ranges checked(AddressSet range) {
+    return AddressMistakes.ofKind(range)
         .map(Ranges::wrong)
-        .orElse(new Ranges(all, Optional.empty()));
-  }
-
-  /** Other load balancers take a whole /64, and its number of addresses would help nobody. */
-  private static boolean isSubnet(IpAddress first, BigInteger count) {
-    return first.family() == Family.IPV6 && count.compareTo(BigInteger.valueOf(MOST)) > 0;
-  }
-
-  private static String tooMany(BigInteger count) {
-    return "has %d addresses, and a pool may have %d. Make it smaller, or make several pools."
-        .formatted(count, MOST);
+        .orElse(new Ranges(range, Optional.empty()));
   }
 
   private static Ranges wrong(String mistake) {
-    return new Ranges(List.of(), Optional.of(mistake));
-  }
-
-  private static BigInteger number(IpAddress address) {
-    return new BigInteger(1, address.bytes());
-  }
-
-  private static IpAddress plus(IpAddress address, BigInteger offset) {
-    BigInteger sum = number(address).add(offset);
-    byte[] bytes = new byte[address.bytes().length];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = sum.shiftRight(8 * (bytes.length - 1 - i)).byteValue();
-    }
-    return IpAddress.of(bytes);
+    return new Ranges(AddressSet.EMPTY, Optional.of(mistake));
   }
 }

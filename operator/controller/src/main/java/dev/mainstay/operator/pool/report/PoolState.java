@@ -33,12 +33,7 @@ public record PoolState(
 
   /** The address of an endpoint has ports for any number of Services. */
   public int free() {
-    Set<IpAddress> foreign = offer.nodes().foreign().keySet();
-    return (int)
-        offer.listed().stream()
-            .filter(address -> pool().borrows() || !users.containsKey(address))
-            .filter(address -> !foreign.contains(address))
-            .count();
+    return offer.free(pool().borrows() ? Set.of() : users.keySet());
   }
 
   /** By address that has another holder than in the last status, the text of the Event. */

@@ -3,6 +3,7 @@ package dev.mainstay.operator.vrrp.plan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -61,7 +62,7 @@ public record PoolClaims(Map<String, PoolConfig> configs) {
     configs.forEach(
         (pool, config) ->
             addresses.stream()
-                .filter(address -> config.instance(address).isPresent())
+                .filter(address -> claims(config, address))
                 .map(
                     address ->
                         new Verdict.Reject(
@@ -71,5 +72,11 @@ public record PoolClaims(Map<String, PoolConfig> configs) {
                                 .formatted(endpoint, address, pool)))
                 .forEach(verdicts::add));
     return Verdict.strictest(verdicts);
+  }
+
+  /** An IPv6 range skips a virtual IP: the pool drops its instance, unless a Service has it. */
+  private static boolean claims(PoolConfig config, IpAddress address) {
+    return config.instance(address).isPresent()
+        || config.ranges().only(Family.IPV4).contains(address);
   }
 }

@@ -51,8 +51,23 @@ class PoolPolicyTest {
         stall("AddressOutsideSubnet", "198.51.100.1", "addresses: [198.51.100.1]", nothing),
         stall("AddressOutsideSubnet", "is eth9", RANGE + ", interface: eth9", nothing),
         stall("NoNodes", "{a=b}", RANGE + ", nodeSelector: {matchLabels: {a: b}}", nothing),
-        stall("NoSlot", "all 8 are in use", RANGE, s -> otherPools(s, 8, 32)),
-        stall("NoSlot", "router ids for 192", RANGE, s -> otherPools(s, 3, 26)),
+        stall("NoSlot", "all 8 are in use", RANGE, PoolPolicyTest::eightPools),
+        stall(
+            "AddressOverlap",
+            "Take 192.0.2.100, 192.0.2.11, ",
+            "addresses: [192.0.2.0/24]",
+            nothing),
+        stall("AddressOverlap", "pod range 10.244.1.0/24", "addresses: [10.128.0.0/9]", nothing),
+        stall(
+            "AddressOverlap",
+            "on an interface of node n1",
+            "addresses: ['2001:db8::11']",
+            s -> s.around.withIpv6.add("n1")),
+        stall(
+            "AddressOutsideSubnet",
+            "192.0.3.0-192.0.3.9,",
+            "addresses: [192.0.2.128-192.0.3.9]",
+            nothing),
         stall("IPVSMode", "kube-ipvs0 on n1", RANGE, s -> s.around.ipvsFound = true),
         stall("IPVSMode", "kube-system/kube-proxy", BORROWED, s -> s.around.ipvsConfigured = true),
         stall("EndpointNotFound", "names other", "controlPlaneEndpoint: other", nothing),
@@ -199,9 +214,9 @@ class PoolPolicyTest {
     return arguments(reason, text, spec, cause);
   }
 
-  private static void otherPools(SimulatedPools sim, int count, int prefixLength) {
-    for (int i = 0; i < count; i++) {
-      sim.pool("p" + i, "interface: eth0, addresses: [10.0.%d.0/%d]".formatted(i, prefixLength));
+  private static void eightPools(SimulatedPools sim) {
+    for (int i = 0; i < 8; i++) {
+      sim.pool("p" + i, "interface: eth0, addresses: [10.0.%d.0/32]".formatted(i));
     }
   }
 }

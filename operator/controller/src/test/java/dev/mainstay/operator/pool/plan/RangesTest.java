@@ -29,6 +29,10 @@ class RangesTest {
           2001:DB8:0:0::00FF-2001:db8::100        | 2001:db8::ff | 2001:db8::100 | 2
           2001:db8::1;2001:DB8:0::1/128           | 2001:db8::1 | 2001:db8::1 | 1
           192.0.2.9;fd00::9                       | 192.0.2.9   | fd00::9     | 2
+          192.0.2.1-192.0.2.65                    | 192.0.2.1   | 192.0.2.65  | 65
+          192.0.2.128/26;192.0.2.1                | 192.0.2.128 | 192.0.2.1   | 65
+          192.0.2.0/24                            | 192.0.2.0   | 192.0.2.255 | 256
+          2001:db8::200/121                       | 2001:db8::200 | 2001:db8::27f | 128
           192.0.2.9;192.0.2.1                     | 192.0.2.9   | 192.0.2.1   | 2
           192.0.2.128/26;192.0.2.130-192.0.2.140  | 192.0.2.128 | 192.0.2.191 | 64
           """)
@@ -64,9 +68,7 @@ class RangesTest {
           192.0.2.231-192.0.2.200        | Write 192.0.2.200-192.0.2.231.
           192.0.2.200/24                 | write 192.0.2.200, and for the whole prefix 192.0.2.0/24.
           192.0.2.1-2001:db8::1          | different families
-          2001:db8::/64                  | a free part of it, like 2001:db8::1:0-2001:db8::1:1f.
-          2001:db8::11/64                | a free part of it, like 2001:db8::1:0-2001:db8::1:1f.
-          2001:db8::200/121              | a free part of it, like 2001:db8::240-2001:db8::25f.
+          2001:db8::11/64                | for the whole prefix 2001:db8::/64.
           2001:db8::201/123              | for the whole prefix 2001:db8::200/123.
           2001:db8::200-21f              | like 2001:db8::200, 2001:db8::200-2001:db8::21f
           [2001:db8::1]                  | has brackets
@@ -76,9 +78,11 @@ class RangesTest {
           fe80::/64                      | link-local
           ff02::1                        | multicast
           ::1                            | loopback
-          192.0.2.1-192.0.2.65           | has 65 addresses, and a pool may have 64
-          0.0.0.0/0                      | has 4294967296 addresses
-          192.0.2.128/26;192.0.2.1       | spec.addresses has 65 addresses
+          0.0.0.0/0                      | unspecified
+          ::/0                           | unspecified
+          126.0.0.1-128.0.0.1            | loopback address 127.0.0.0
+          fe00::/8                       | link-local address fe80::
+          ::fffe:0:0/95                  | reserved
           0.0.0.0                        | unspecified
           127.0.0.1                      | loopback
           169.254.1.1                    | link-local

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PoolClaimsTest {
@@ -45,11 +46,27 @@ class PoolClaimsTest {
             reject -> assertThat(reject.message()).contains("192.0.2.200", "AddressPool lan"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"192.0.2.250, false", "192.0.2.127, true", "2001:db8::5, true"})
+  void endpointMayLieWithinAnIpv6RangeOnly(IpAddress address, boolean allowed) {
+    // Given
+    String config =
+        CONFIG.replace("slot=0", "slot=0 ranges=192.0.2.128-192.0.2.255,2001:db8::-2001:db8::ffff");
+
+    // When
+    Verdict verdict =
+        PoolClaims.of(List.of(configMap(Labels.POOL, config))).leaveFree("main", List.of(address));
+
+    // Then
+    assertThat(verdict instanceof Verdict.Allow).isEqualTo(allowed);
+  }
+
   static Stream<ConfigMap> withoutClaims() {
     return Stream.of(
         configMap(Labels.ENDPOINT, CONFIG),
         new ConfigMapBuilder(configMap(Labels.POOL, CONFIG)).withData(Map.of()).build(),
         configMap(Labels.POOL, ""),
+        configMap(Labels.POOL, CONFIG.replace("slot=0", "slot=0 ranges=192.0.2.1-fd00::1")),
         configMap(Labels.POOL, CONFIG.replace("end\n", "")),
         configMap(Labels.POOL, CONFIG.replace("slot=0", "slot=9")),
         configMap(Labels.POOL, CONFIG.replace("interval=100", "interval=0")),

@@ -2,6 +2,7 @@ package dev.mainstay.operator.protocol.pool;
 
 import static dev.mainstay.operator.protocol.pool.Lines.pair;
 
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,13 +12,15 @@ import java.util.Optional;
 
 /**
  * What the operator tells all nodes of a pool. Each agent makes its keepalived.conf from {@code
- * instances}. A Service changes only {@code uses}, so it never makes keepalived reload.
+ * instances}. A Service whose address has one changes only {@code uses}, and keepalived does not
+ * reload.
  *
  * @param intervalMillis between two VRRP advertisements
  * @param speakers nodes that may hold an address. Another node with a seat is only known as a peer:
  *     it is joining or leaving
- * @param instances one for each address of the pool, in use or not
+ * @param instances one for each address in use, and a reserve of passive ones
  * @param uses the addresses that a Service has
+ * @param ranges that belong to the pool, with or without instances. Only the operator uses them
  */
 public record PoolConfig(
     PoolSlot slot,
@@ -25,7 +28,8 @@ public record PoolConfig(
     List<String> speakers,
     List<Instance> instances,
     List<Use> uses,
-    NodeStates nodeStates) {
+    NodeStates nodeStates,
+    AddressSet ranges) {
   /** Its key in the pool's ConfigMap. */
   public static final String KEY = "pool.conf";
 
@@ -37,18 +41,18 @@ public record PoolConfig(
     uses = List.copyOf(uses);
   }
 
-  /** Without states of nodes. */
+  /** Without states of nodes, and without ranges. */
   public PoolConfig(
       PoolSlot slot,
       int intervalMillis,
       List<String> speakers,
       List<Instance> instances,
       List<Use> uses) {
-    this(slot, intervalMillis, speakers, instances, uses, NodeStates.NONE);
+    this(slot, intervalMillis, speakers, instances, uses, NodeStates.NONE, AddressSet.EMPTY);
   }
 
   public PoolConfig with(NodeStates states) {
-    return new PoolConfig(slot, intervalMillis, speakers, instances, uses, states);
+    return new PoolConfig(slot, intervalMillis, speakers, instances, uses, states, ranges);
   }
 
   /** The VRRP instance of one address. {@code seats}: in the order of the nodes' names. */
@@ -131,13 +135,14 @@ public record PoolConfig(
                         line.list("ports", ServicePort::of),
                         line.list("health", Integer::valueOf)))
             .toList(),
-        NodeStates.read(lines));
+        NodeStates.read(lines),
+        AddressSet.read(pool.list("ranges", entry -> entry)));
   }
 
   public String text() {
     var text = new StringBuilder("pool");
     text.append(pair("slot", slot.number())).append(pair("interval", intervalMillis));
-    text.append(pair("speakers", speakers)).append('\n');
+    text.append(pair("speakers", speakers)).append(pair("ranges", ranges.entries())).append('\n');
     for (Use use : uses) {
       text.append("use").append(pair("address", use.address())).append(pair("ports", use.ports()));
       text.append(pair("health", use.healthPorts())).append('\n');
