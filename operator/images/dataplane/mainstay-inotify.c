@@ -24,8 +24,16 @@ static void note(const char *file, int refused) {
   errno = reason;
 }
 
+/*
+ * A reload closes keepalived's instance. Closing the last descriptor waits for a worker of the kernel, which has no
+ * real-time priority, and no advertisement is sent meanwhile. So one instance stays open, and keepalived gets copies.
+ */
 int inotify_init1(int flags) {
-  int fd = (int)syscall(SYS_inotify_init1, flags);
+  static int kept = -1;
+  if (kept < 0) {
+    kept = (int)syscall(SYS_inotify_init1, flags);
+  }
+  int fd = kept < 0 ? -1 : fcntl(kept, F_DUPFD_CLOEXEC, 0);
   watch_refused = 0;
   note("/run/mainstay/no-inotify-instances", fd < 0);
   return fd;
