@@ -93,6 +93,9 @@ public final class AddressSet implements Iterable<IpAddress> {
   }
 
   public AddressSet minus(AddressSet other) {
+    if (isEmpty() || other.isEmpty()) {
+      return this;
+    }
     List<Range> rest = new ArrayList<>();
     for (Range range : ranges) {
       BigInteger start = range.start;
