@@ -72,7 +72,7 @@ final class AddressSearch {
           .map(offer -> take(new Grant(service, offer, address.get())))
           .orElseGet(() -> skipped(address.get()).or(() -> unlisted(service, address.get())));
     }
-    return partner(service, family)
+    return Sharing.partner(service, family, grants)
         .map(shared -> take(new Grant(service, shared.offer(), shared.address())))
         .orElseGet(() -> any(service, family));
   }
@@ -111,17 +111,6 @@ final class AddressSearch {
                 + " or ask for a new address by naming a pool in the annotation "
                 + AddressRequest.POOL
                 + ".");
-  }
-
-  private Optional<Grant> partner(Request service, Family family) {
-    String key = service.wish().sharingKey();
-    return grants
-        .all()
-        .filter(grant -> !key.isEmpty() && grant.service().wish().sharingKey().equals(key))
-        .filter(grant -> grant.service().namespace().equals(service.namespace()))
-        .filter(grant -> grant.address().family() == family)
-        .filter(grant -> service.wish().allows(grant.offer().pool()))
-        .findFirst();
   }
 
   private Optional<Problem> any(Request service, Family family) {

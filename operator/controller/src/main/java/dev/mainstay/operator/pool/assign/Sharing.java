@@ -1,9 +1,12 @@
 package dev.mainstay.operator.pool.assign;
 
+import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.pool.plan.ReservedPorts;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import dev.mainstay.operator.status.PoolReason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +23,36 @@ final class Sharing {
         .map(reserved -> onEndpoint(wanted, reserved))
         .orElseGet(() -> users.stream().flatMap(user -> onRange(wanted, user).stream()).findFirst())
         .or(() -> users.stream().flatMap(user -> portTaken(wanted, user).stream()).findFirst());
+  }
+
+  /**
+   * Finds the address that a Service's sharing key leads to. Unrelated namespaces often have the
+   * same key, such as "true", so their address counts only if the Service fits there.
+   */
+  static Optional<Grant> partner(Request service, Family family, Grants grants) {
+    AddressRequest wish = service.wish();
+    List<Grant> sameKey =
+        grants
+            .all()
+            .filter(_ -> !wish.sharingKey().isEmpty())
+            .filter(grant -> grant.service().wish().sharingKey().equals(wish.sharingKey()))
+            .filter(
+                grant -> grant.address().family() == family && wish.allows(grant.offer().pool()))
+            .toList();
+    return Stream.concat(
+            sameKey.stream()
+                .filter(grant -> grant.service().namespace().equals(service.namespace())),
+            sameKey.stream().filter(grant -> fitsBeside(service, grant, grants)))
+        .findFirst();
+  }
+
+  private static boolean fitsBeside(Request service, Grant other, Grants grants) {
+    Pool pool = other.offer().pool();
+    return pool.sharesAcrossNamespaces()
+        && other.offer().usable().contains(other.address())
+        && pool.spec().admits(service.namespace())
+        && (pool.spec().autoAssign() || service.wish().pool().given())
+        && grants.objection(new Grant(service, other.offer(), other.address())).isEmpty();
   }
 
   private static Optional<Problem> onEndpoint(Grant wanted, ReservedPorts reserved) {
@@ -48,9 +81,13 @@ final class Sharing {
     Request service = wanted.service();
     String taken = "%s has the address %s".formatted(user.subject(), wanted.address());
     if (!user.namespace().equals(service.namespace())) {
-      return problem(
-          PoolReason.ADDRESS_TAKEN,
-          taken + ", and only Services of one namespace can share it. Ask for another address.");
+      return acrossNamespaces(wanted, user)
+          .map(
+              remedy ->
+                  new Problem(
+                      PoolReason.ADDRESS_TAKEN,
+                      "%s, and is in another namespace. Ask for another address, or %s to share it."
+                          .formatted(taken, remedy)));
     }
     String key = service.wish().sharingKey();
     boolean bothAsk =
@@ -70,6 +107,28 @@ final class Sharing {
             taken
                 + ". To share it, both need spec.externalTrafficPolicy Cluster, or Local with the"
                 + " same spec.selector.");
+  }
+
+  /** Returns what has to change; empty if nothing. */
+  private static Optional<String> acrossNamespaces(Grant wanted, Request user) {
+    Request service = wanted.service();
+    Pool pool = wanted.offer().pool();
+    // As with spec.namespaces, an edit of the pool takes no address away.
+    boolean bothHaveIt =
+        Stream.of(service, user).allMatch(s -> s.ours() && s.shown().contains(wanted.address()));
+    String key = service.wish().sharingKey();
+    List<String> changes = new ArrayList<>();
+    if (!pool.sharesAcrossNamespaces() && !bothHaveIt) {
+      changes.add("set spec.shareAcrossNamespaces in " + pool.subject());
+    }
+    if (key.isEmpty() || !key.equals(user.wish().sharingKey())) {
+      changes.add("give both Services the same annotation " + AddressRequest.SHARING_KEY);
+    }
+    // The same selector finds different pods in each namespace.
+    if (service.local() || user.local()) {
+      changes.add("set spec.externalTrafficPolicy of both to Cluster");
+    }
+    return changes.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", changes));
   }
 
   private static Optional<Problem> portTaken(Grant wanted, Request user) {

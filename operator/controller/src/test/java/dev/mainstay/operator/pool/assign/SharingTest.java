@@ -8,8 +8,11 @@ import dev.mainstay.operator.protocol.pool.PoolConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharingTest {
+  private static final String ACROSS = "addresses: [192.0.2.200/30], shareAcrossNamespaces: true";
+
   private final SimulatedPools sim = new SimulatedPools();
 
   @ParameterizedTest
@@ -66,6 +69,78 @@ class SharingTest {
 
     // Then
     assertThat(sim.outcome("second")).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          FIRST               | SECOND, IN ANOTHER NAMESPACE                  | OUTCOME
+          key=k               | key=k ports=53                                | Assigned 192.0.2.200
+          key=k               | key=k ports=53 address=192.0.2.200            | Assigned 192.0.2.200
+          key=k               | key=k ports=53 status=192.0.2.200             | Assigned 192.0.2.200
+          key=k               | key=k ports=53 status=192.0.2.202             | Assigned 192.0.2.202
+          key=k               | key=other ports=53                            | Assigned 192.0.2.201
+          key=k               | key=k                                         | Assigned 192.0.2.201
+          key=k local=web     | key=k ports=53 local=web                      | Assigned 192.0.2.201
+          key=k               | key=k address=192.0.2.200                     | PortTaken
+          key=k local=web     | key=k ports=53 local=web address=192.0.2.200  | AddressTaken
+          address=192.0.2.200 | ports=53 address=192.0.2.200                  | AddressTaken
+          """)
+  void acrossNamespaces(String first, String second, String outcome) {
+    // Given
+    sim.pool("lan", ACROSS).service("first", first).settle();
+
+    // When
+    sim.service("second", "namespace=b " + second).settle();
+
+    // Then
+    assertThat(sim.outcome("first")).isEqualTo("Assigned 192.0.2.200");
+    assertThat(sim.outcome("second")).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"namespaces: [shop]", "autoAssign: false"})
+  void keyOfAnotherNamespaceOpensNoPool(String limit) {
+    // Given
+    sim.pool("lan", ACROSS + ", " + limit).pool("open", "addresses: [192.0.2.210]");
+    sim.service("first", "key=k pool=lan").settle();
+
+    // When
+    sim.service("second", "namespace=b key=k ports=53").settle();
+
+    // Then
+    assertThat(sim.outcome("second")).isEqualTo("Assigned 192.0.2.210");
+  }
+
+  @Test
+  void addressOfTheOwnNamespaceComesFirst() {
+    // Given
+    sim.pool("lan", ACROSS).service("other", "namespace=b key=k").service("own", "key=k").settle();
+
+    // When
+    sim.service("new", "key=k ports=53").settle();
+
+    // Then
+    assertThat(sim.address("new")).isEqualTo(sim.address("own")).isNotEqualTo(sim.address("other"));
+  }
+
+  @Test
+  void endOfSharingAcrossNamespacesConcernsOnlyNewServices() {
+    // Given
+    sim.pool("lan", ACROSS).service("first", "key=k");
+    sim.service("second", "namespace=b key=k ports=53").settle();
+
+    // When
+    sim.pool("lan", "addresses: [192.0.2.200/30]");
+    sim.service("third", "namespace=c key=k ports=443 address=192.0.2.200").settle();
+
+    // Then
+    assertThat(sim.outcome("first")).isEqualTo("Assigned 192.0.2.200");
+    assertThat(sim.outcome("second")).isEqualTo("Assigned 192.0.2.200");
+    assertThat(sim.outcome("third")).isEqualTo("AddressTaken");
   }
 
   @Test
