@@ -39,10 +39,12 @@ import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.NotOnlyStatus;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
+import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
@@ -97,6 +99,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Applier applier;
   private final DataPlane dataPlane;
   private final Drift drift;
+  private final UnknownAnnotations annotations;
   private final Map<String, Memory> memories = new ConcurrentHashMap<>();
   private final Allocations allocations;
   private @Nullable Gatherer gatherer;
@@ -114,6 +117,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             on.pagePort());
     this.reporter = new Reporter(on.events(), on.clock(), dataPlane::provider);
     this.allocations = new Allocations(on.json(), on.namespace());
+    this.annotations =
+        new UnknownAnnotations(on.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
     this.drift = new Drift(on.json());
     this.applier =
         new Applier(on.client(), on.namespace(), on.json(), on.clock(), dataPlane::provider);
@@ -190,6 +195,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     Snapshot seen = Objects.requireNonNull(gatherer).gather(endpoint, memory);
     if (!endpoint.getSpec().paused()) {
       remind(seen, memory);
+      annotations.check(endpoint);
     }
     if (endpoint.isMarkedForDeletion()) {
       return StatusWriter.written(removed(seen, memory), endpoint, context);

@@ -13,9 +13,11 @@ import dev.mainstay.operator.etcd.report.History;
 import dev.mainstay.operator.etcd.report.ReadyNote;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
+import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.status.EtcdReason;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -66,6 +68,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final Repairs repairs;
   private final Function<List<NodeFact>, Optional<String>> recoveryFileProblem;
   private final EventRecorder events;
+  private final UnknownAnnotations annotations;
   private final Clock clock;
 
   public EtcdTopologyReconciler(
@@ -82,6 +85,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     this.repairs = repairs;
     this.recoveryFileProblem = recoveryFileProblem;
     this.events = events;
+    this.annotations = new UnknownAnnotations(events, Labels.BACKUP);
     this.clock = clock;
   }
 
@@ -94,6 +98,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public UpdateControl<EtcdTopology> reconcile(
       EtcdTopology topology, Context<EtcdTopology> context) {
+    if (!topology.getSpec().paused()) {
+      annotations.check(topology);
+    }
     return reconcile(topology, carrier -> StatusWriter.write(topology, carrier, context));
   }
 

@@ -3,8 +3,11 @@ package dev.mainstay.operator.pool;
 import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.kube.UnknownAnnotations;
+import dev.mainstay.operator.pool.assign.AddressRequest;
 import dev.mainstay.operator.pool.assign.Allocator;
 import dev.mainstay.operator.pool.assign.Assignments;
 import dev.mainstay.operator.pool.assign.Request;
@@ -57,6 +60,8 @@ final class PoolReconciler implements AutoCloseable {
 
   private final PoolDependencies on;
   private final EventRecorder events;
+  private final UnknownAnnotations serviceAnnotations;
+  private final UnknownAnnotations poolAnnotations;
   private final AgentPoller agents;
   private final PoolResources resources;
   private final LoadBalancerServices services;
@@ -76,6 +81,10 @@ final class PoolReconciler implements AutoCloseable {
     this.on = on;
     this.events = events;
     this.agents = agents;
+    serviceAnnotations =
+        new UnknownAnnotations(
+            events, Labels.ADDRESSES, AddressRequest.POOL, AddressRequest.SHARING_KEY);
+    poolAnnotations = new UnknownAnnotations(events);
     PoolSettings settings = on.settings();
     resources = new PoolResources(client, on.clock(), onChange);
     services = new LoadBalancerServices(client, settings.withoutClass(), onChange);
@@ -116,6 +125,8 @@ final class PoolReconciler implements AutoCloseable {
     settling.keySet().retainAll(pools.stream().map(Pool::name).toList());
     boolean done = tellServices(served, assignments, states, failures.keySet());
     done &= tellPools(pools, states, failures, served);
+    serviceAnnotations.checkAll(served.values());
+    poolAnnotations.checkAll(resources.list());
     on.metrics().show(states, assignments.refusals().size());
     return done && failures.isEmpty() && states.stream().allMatch(PoolState::atRest);
   }

@@ -65,6 +65,25 @@ class EtcdLoopTest {
   }
 
   @Test
+  void mistypedAnnotationIsAnEventOnBothResources() {
+    // Given
+    String mistake = "{\"metadata\": {\"annotations\": {\"mainstay.dev/back-up\": \"1\"}}}";
+    loop.objects().patch(TOPOLOGIES, "main", mistake);
+    loop.objects().patch(OperatorLoop.ENDPOINTS, "main", mistake);
+
+    // When
+    loop.start();
+
+    // Then
+    loop.eventually(
+        () ->
+            assertThat(loop.events())
+                .contains(
+                    "Warning EtcdTopology UnknownAnnotation",
+                    "Warning ControlPlaneEndpoint UnknownAnnotation"));
+  }
+
+  @Test
   void newStateIsAnEvent() {
     // When
     loop.start();

@@ -75,6 +75,19 @@ class PoolLoopTest {
                   .startsWith("True"));
       loop.eventually(() -> assertThat(loop.events()).containsOnlyOnce("Normal Service Assigned"));
 
+      // When annotations are mistyped
+      String mistake = "{'metadata': {'annotations': {'mainstay.dev/pol': 'main'}}}";
+      user.patch(SERVICES, "main", mistake);
+      user.patch(POOLS, "main", mistake);
+
+      // Then
+      loop.eventually(
+          () ->
+              assertThat(loop.events())
+                  .containsOnlyOnce(
+                      "Warning Service UnknownAnnotation",
+                      "Warning AddressPool UnknownAnnotation"));
+
       // When the pool is deleted while it is in use
       loop.eventually(
           () ->
