@@ -47,6 +47,10 @@ rules:
 - apiGroups: [""]
   resources: [services/status]
   verbs: [patch]
+# Which nodes have the pods of a Service with the policy Local. Pools also work without this right.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [list, watch]
 # The Events of a Service are kept in its namespace.
 - apiGroups: [""]
   resources: [events]

@@ -107,6 +107,7 @@ class ChartRbacTest {
             "cluster: mainstay.dev/addresspools/status patch",
             "cluster: /services get,list,watch",
             "cluster: /services/status patch",
+            "cluster: discovery.k8s.io/endpointslices list,watch",
             "cluster: /events create",
             "cluster: apiextensions.k8s.io/customresourcedefinitions[addresspools.mainstay.dev] get",
             "cluster: admissionregistration.k8s.io/validatingadmissionpolicies[mainstay-reserved-ports] get",

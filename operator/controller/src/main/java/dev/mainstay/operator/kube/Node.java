@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses all addresses, including host names
  * @param cordoned whether the node takes no new pods
  * @param ready whether the condition Ready is True; false if it is Unknown or missing
+ * @param networkUnavailable whether the condition of this name is True
  */
 public record Node(
     String name,
@@ -26,7 +27,8 @@ public record Node(
     List<String> addresses,
     List<IpPrefix> podCidrs,
     boolean cordoned,
-    boolean ready) {
+    boolean ready,
+    boolean networkUnavailable) {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   public Node {
@@ -45,7 +47,7 @@ public record Node(
       List<IpPrefix> podCidrs,
       boolean cordoned,
       boolean ready) {
-    this(name, labels, internalIp.stream().toList(), addresses, podCidrs, cordoned, ready);
+    this(name, labels, internalIp.stream().toList(), addresses, podCidrs, cordoned, ready, false);
   }
 
   /** The address on which Mainstay reaches the node: its IPv4 InternalIP, else the IPv6 one. */
@@ -65,7 +67,8 @@ public record Node(
     return internalIp(Family.IPV4).isPresent()
             || virtualIps.stream().anyMatch(address -> address.family() == Family.IPV6)
         ? this
-        : new Node(name, labels, List.of(), addresses, podCidrs, cordoned, ready);
+        : new Node(
+            name, labels, List.of(), addresses, podCidrs, cordoned, ready, networkUnavailable);
   }
 
   /**

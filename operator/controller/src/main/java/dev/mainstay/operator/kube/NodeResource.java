@@ -52,9 +52,12 @@ public final class NodeResource implements HasMetadata {
             addresses.stream().map(Address::address).toList(),
             spec == null ? List.of() : IpPrefix.parseAll(orEmpty(spec.podCIDRs)),
             spec != null && spec.unschedulable,
-            status != null
-                && orEmpty(status.conditions).stream()
-                    .anyMatch(c -> c.type.equals("Ready") && c.status.equals("True")));
+            isTrue(status, "Ready"),
+            isTrue(status, "NetworkUnavailable"));
+  }
+
+  private static boolean isTrue(@Nullable Status status, String condition) {
+    return status != null && orEmpty(status.conditions).contains(new Condition(condition, "True"));
   }
 
   Node node() {

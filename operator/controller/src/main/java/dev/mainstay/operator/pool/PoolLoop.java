@@ -6,20 +6,15 @@ import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.pool.cluster.AgentPoller;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reconciles the pools while this replica leads: after each change, and twice a minute at rest. */
 public final class PoolLoop implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PoolLoop.class);
-  private static final Duration AT_REST = Duration.ofSeconds(30);
-  private static final Duration WHILE_BUSY = Duration.ofSeconds(1);
-
   /** Changes that come together are handled in one round. */
   private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(200);
 
@@ -29,12 +24,17 @@ public final class PoolLoop implements AutoCloseable {
   private volatile boolean closed;
 
   /** Starts at once. */
-  public PoolLoop(PoolDependencies on, KubernetesClient client, Nodes nodes, EventRecorder events) {
+  public PoolLoop(
+      PoolDependencies on,
+      KubernetesClient client,
+      Nodes nodes,
+      EventRecorder events,
+      Metrics metrics) {
     var agents = new AgentPoller(on.agents());
     reconciler = new PoolReconciler(on, client, nodes, events, agents, this::changed);
     threads =
         List.of(
-            Thread.ofVirtual().name("pools").start(this::reconcile),
+            Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics))),
             Thread.ofVirtual().name("pool-agents").start(() -> poll(agents, on.clock())));
   }
 
@@ -44,23 +44,13 @@ public final class PoolLoop implements AutoCloseable {
     }
   }
 
-  private void reconcile() {
-    String lastError = "";
+  private void reconcile(Rounds rounds) {
     try {
       while (!closed) {
         changes.drainPermits();
-        boolean done = false;
-        try {
-          done = reconciler.round();
-          lastError = "";
-        } catch (RuntimeException e) {
-          if (!closed && !e.toString().equals(lastError)) {
-            LOG.warn("the pools were not reconciled; this is tried again", e);
-          }
-          lastError = e.toString();
-        }
+        Duration pause = reconciler.listed() ? rounds.run(reconciler::round) : Rounds.WHILE_BUSY;
         Thread.sleep(BETWEEN_ROUNDS);
-        var _ = changes.tryAcquire((done ? AT_REST : WHILE_BUSY).toMillis(), TimeUnit.MILLISECONDS);
+        var _ = changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

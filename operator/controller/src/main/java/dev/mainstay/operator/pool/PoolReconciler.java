@@ -22,7 +22,6 @@ import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.ConfigPlanner;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolCapacity;
-import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.report.Debounce;
 import dev.mainstay.operator.pool.report.HolderStatus;
@@ -62,7 +61,7 @@ final class PoolReconciler implements AutoCloseable {
   private final EventRecorder events;
   private final UnknownAnnotations serviceAnnotations;
   private final UnknownAnnotations poolAnnotations;
-  private final AgentPoller agents;
+  private final NodeChooser chooser;
   private final PoolResources resources;
   private final LoadBalancerServices services;
   private final ClusterReader reader;
@@ -80,11 +79,11 @@ final class PoolReconciler implements AutoCloseable {
       Runnable onChange) {
     this.on = on;
     this.events = events;
-    this.agents = agents;
     serviceAnnotations =
         new UnknownAnnotations(
             events, Labels.ADDRESSES, AddressRequest.POOL, AddressRequest.SHARING_KEY);
     poolAnnotations = new UnknownAnnotations(events);
+    chooser = new NodeChooser(agents::watch, on.nanos());
     PoolSettings settings = on.settings();
     resources = new PoolResources(client, on.clock(), onChange);
     services = new LoadBalancerServices(client, settings.withoutClass(), onChange);
@@ -93,22 +92,22 @@ final class PoolReconciler implements AutoCloseable {
     pods = new PoolPods(client, settings.operands(), on.clock(), on.nanos());
   }
 
-  /**
-   * Returns false if something is left that no event will remind of. Throws if the cluster cannot
-   * be read; nothing is changed then.
-   */
-  boolean round() {
-    if (!resources.listed() || !services.listed() || !reader.listed()) {
-      return false;
-    }
+  /** Whether the caches are filled. No round may run before. */
+  boolean listed() {
+    return resources.listed() && services.listed() && reader.listed();
+  }
+
+  /** Throws if the cluster cannot be read; no pool is changed then. */
+  Rounds.Outcome round() {
     List<Pool> pools = configMaps.read(resources.list());
     pods.read();
-    Cluster cluster = reader.read(pools);
-    List<PoolCapacity> offers =
-        PoolPolicy.offers(agents.watch(PoolNodes.of(pools, cluster)), cluster);
     var listing = services.list(pools.stream().flatMap(p -> p.ledger().leases().stream()).toList());
     Map<Request, Service> served = new LinkedHashMap<>();
     listing.served().forEach(service -> served.put(Request.of(service), service));
+    Cluster cluster = reader.read(pools, served.keySet());
+    List<PoolCapacity> offers =
+        PoolPolicy.offers(chooser.choose(pools, cluster, served.keySet()), cluster);
+    pools.forEach(this::tellReplacement);
     Assignments assignments =
         Allocator.of(offers, List.copyOf(served.keySet()), listing.strangers());
 
@@ -128,7 +127,21 @@ final class PoolReconciler implements AutoCloseable {
     serviceAnnotations.checkAll(served.values());
     poolAnnotations.checkAll(resources.list());
     on.metrics().show(states, assignments.refusals().size());
-    return done && failures.isEmpty() && states.stream().allMatch(PoolState::atRest);
+    Optional<KubernetesClientException> refusal =
+        failures.values().stream()
+            .filter(failure -> !ServerSideApply.isConflict(failure))
+            .findFirst()
+            .or(services::refusal);
+    boolean outdated = refusal.isEmpty() && !(done && failures.isEmpty());
+    return new Rounds.Outcome(outdated || !states.stream().allMatch(PoolState::atRest), refusal);
+  }
+
+  private void tellReplacement(Pool pool) {
+    chooser
+        .news(pool)
+        .ifPresent(
+            text ->
+                resource(pool).ifPresent(r -> events.normal(r, PoolReason.NODE_REPLACED, text)));
   }
 
   private PoolState apply(

@@ -82,7 +82,7 @@ final class LeaderParts {
         drains,
         new TokenSecret(client, settings.namespace(), probes.clock),
         new Definitions(client, events, probes.json, probes.pools.isPresent()),
-        () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events)),
+        () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events, reconcileMetrics)),
         reconcileMetrics);
   }
 }

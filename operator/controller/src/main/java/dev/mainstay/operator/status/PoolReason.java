@@ -18,7 +18,6 @@ public enum PoolReason implements Reason {
   ADDRESS_OUTSIDE_SUBNET("AddressOutsideSubnet"),
   ADDRESSES_IN_USE("AddressesInUse"),
   NO_NODES("NoNodes"),
-  TOO_MANY_NODES("TooManyNodes"),
   NO_SLOT("NoSlot"),
   IPVS_MODE("IPVSMode"),
   ENDPOINT_NOT_FOUND("EndpointNotFound"),
@@ -40,6 +39,7 @@ public enum PoolReason implements Reason {
   TRAFFIC_POLICY("TrafficPolicy"),
   NO_READY_POD("NoReadyPod"),
   // Only Events.
+  NODE_REPLACED("NodeReplaced"),
   FAILOVER("Failover");
 
   private final String text;

@@ -116,7 +116,8 @@ public final class SnapshotBuilder {
 
   private SnapshotBuilder node(String name, List<IpAddress> internalIps, boolean cordoned) {
     List<String> addresses = internalIps.stream().map(IpAddress::toString).toList();
-    nodes.put(name, new Node(name, Map.of(), internalIps, addresses, List.of(), cordoned, true));
+    nodes.put(
+        name, new Node(name, Map.of(), internalIps, addresses, List.of(), cordoned, true, false));
     return this;
   }
 

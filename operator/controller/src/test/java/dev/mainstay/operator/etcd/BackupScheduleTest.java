@@ -49,7 +49,8 @@ class BackupScheduleTest {
     List<String> texts = List.of(addresses.split(" ", -1));
     cluster.nodes =
         List.of(
-            new Node("cp-2", Map.of(), IpAddress.parseAll(texts), texts, List.of(), false, true));
+            new Node(
+                "cp-2", Map.of(), IpAddress.parseAll(texts), texts, List.of(), false, true, false));
 
     // When
     cluster.minutes(1);

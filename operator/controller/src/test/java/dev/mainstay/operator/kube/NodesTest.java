@@ -34,7 +34,8 @@ class NodesTest {
              "status": {"addresses": [{"type": "ExternalIP", "address": "198.51.100.1"},
                                       {"type": "InternalIP", "address": "2001:db8::1"},
                                       {"type": "InternalIP", "address": "192.0.2.1"}],
-                        "conditions": [{"type": "DiskPressure", "status": "False"}, {"type": "Ready", "status": "True"}],
+                        "conditions": [{"type": "DiskPressure", "status": "False"}, {"type": "Ready", "status": "True"},
+                                       {"type": "NetworkUnavailable", "status": "True"}],
                         "images": [{"names": ["a"], "sizeBytes": 1}], "capacity": {"cpu": "2"}}}
             """);
 
@@ -47,6 +48,7 @@ class NodesTest {
                 List.of(ip("2001:db8::1"), ip("192.0.2.1")),
                 List.of("198.51.100.1", "2001:db8::1", "192.0.2.1"),
                 prefixes("10.244.1.0/24"),
+                true,
                 true,
                 true));
   }

@@ -8,6 +8,7 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.pool.plan.ServicePods;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
@@ -36,6 +37,9 @@ public final class PoolSurroundings {
   public final Set<Integer> routerIds = new HashSet<>();
   public boolean guarded = true;
   public boolean ipvsConfigured;
+
+  /** By namespace/name of a Service with the policy Local. */
+  public final Map<String, ServicePods> pods = new HashMap<>();
 
   /** Nodes whose agents do not answer. */
   public final Set<String> silent = new HashSet<>();
@@ -117,7 +121,8 @@ public final class PoolSurroundings {
         guarded,
         ipvsConfigured,
         6443,
-        9430);
+        9430,
+        pods);
   }
 
   PoolNodes withReports(PoolNodes pool) {

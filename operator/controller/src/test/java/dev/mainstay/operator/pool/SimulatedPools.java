@@ -60,7 +60,11 @@ public final class SimulatedPools {
   /** Name of the Service and reason, for each Event so far. */
   public final List<String> events = new ArrayList<>();
 
+  /** The text of each Event about a replaced node. */
+  public final List<String> replacements = new ArrayList<>();
+
   private final Map<String, Debounce> settling = new HashMap<>();
+  private NodeChooser chooser = newChooser();
 
   /** Creates or edits a pool. {@code fields}: of its spec, as a YAML flow. */
   public SimulatedPools pool(String name, String fields) {
@@ -95,6 +99,11 @@ public final class SimulatedPools {
 
   public void changeLeader() {
     settling.clear();
+    chooser = newChooser();
+  }
+
+  private NodeChooser newChooser() {
+    return new NodeChooser(all -> all.stream().map(around::withReports).toList(), time::nanos);
   }
 
   /** Runs rounds until one writes nothing. */
@@ -165,8 +174,10 @@ public final class SimulatedPools {
 
   private List<PoolCapacity> offers() {
     Cluster cluster = around.cluster();
-    List<PoolNodes> nodes = PoolNodes.of(List.copyOf(pools.values()), cluster);
-    return PoolPolicy.offers(nodes.stream().map(around::withReports).toList(), cluster);
+    List<Request> requests = services.values().stream().map(Request::of).toList();
+    List<PoolNodes> nodes = chooser.choose(List.copyOf(pools.values()), cluster, requests);
+    pools.values().forEach(pool -> chooser.news(pool).ifPresent(replacements::add));
+    return PoolPolicy.offers(nodes, cluster);
   }
 
   private void apply(PoolCapacity offer, Assignments assignments, ConfigPlanner planner) {

@@ -7,12 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
+import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +52,7 @@ final class OperatorLoop implements AutoCloseable {
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();
   private final AtomicLong skipped = new AtomicLong();
+  private final ConnectionPool pages = new ConnectionPool(System::nanoTime);
   private Settings settings;
   private Main operator;
   private Thread thread;
@@ -120,6 +124,12 @@ final class OperatorLoop implements AutoCloseable {
   /** What the API server has; a test writes there as a user would. */
   ObjectStore objects() {
     return cluster.objects();
+  }
+
+  /** The operator's metrics page; empty text if it does not answer. */
+  String metrics() {
+    var server = new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.httpPort());
+    return pages.page(server, "/metrics", "", Duration.ofSeconds(10)).orElse("");
   }
 
   FakeEtcd etcd() {

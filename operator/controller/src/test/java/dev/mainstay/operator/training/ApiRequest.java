@@ -83,7 +83,7 @@ record ApiRequest(
                 .map(term -> term.split("=", 2))
                 .allMatch(t -> text(object, "/" + t[0].replace('.', '/')).equals(t[1])))
         && (labels.isEmpty()
-            || Arrays.stream(labels.split(",", -1))
+            || Arrays.stream(labels.split(",(?![^(]*\\))", -1))
                 .map(term -> term.split("=", 2))
                 .allMatch(t -> hasLabel(object, t)));
   }
@@ -96,6 +96,11 @@ record ApiRequest(
 
   private static boolean hasLabel(JsonNode object, String[] term) {
     JsonNode labels = object.at("/metadata/labels");
+    String[] set = term[0].split(" in ", 2);
+    if (set.length == 2) {
+      return Arrays.asList(set[1].replaceAll("[()]", "").split(",", -1))
+          .contains(labels.path(set[0]).asText());
+    }
     return term.length == 1 ? labels.has(term[0]) : labels.path(term[0]).asText().equals(term[1]);
   }
 

@@ -31,9 +31,11 @@ public final class StandInApi implements AutoCloseable {
     return new KubernetesClientBuilder().withConfig(config).build();
   }
 
-  /** From now on, such requests get the status 403. */
-  public void forbid(String method, String resources) {
-    server.refuse(new Refusal(method, resources, 403, Integer.MAX_VALUE));
+  /** Such requests get the status 403, until the result is closed. */
+  public Refusal forbid(String method, String resources) {
+    var refusal = new Refusal(method, resources, 403, Integer.MAX_VALUE);
+    server.refuse(refusal);
+    return refusal;
   }
 
   @Override

@@ -75,7 +75,7 @@ public final class StandInCluster implements AutoCloseable {
     return etcd;
   }
 
-  int httpPort() {
+  public int httpPort() {
     return httpPort;
   }
 

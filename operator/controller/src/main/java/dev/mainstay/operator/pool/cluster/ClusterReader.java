@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.ServiceRanges;
+import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmiss
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +42,7 @@ public final class ClusterReader implements AutoCloseable {
   private final ObjectMapper json;
   private final LongSupplier nanos;
   private final SharedIndexInformer<ControlPlaneEndpoint> endpoints;
+  private final LocalEndpoints localEndpoints;
   private List<IpPrefix> serviceRanges = List.of();
   private long rangesRead;
 
@@ -57,6 +60,7 @@ public final class ClusterReader implements AutoCloseable {
     this.nanos = nanos;
     rangesRead = nanos.getAsLong() - RANGES_KEPT.toNanos();
     endpoints = Informers.started(client.resources(ControlPlaneEndpoint.class), onChange);
+    localEndpoints = new LocalEndpoints(client, onChange);
     nodes.onChange(_ -> onChange.run());
   }
 
@@ -65,7 +69,7 @@ public final class ClusterReader implements AutoCloseable {
   }
 
   /** Throws KubernetesClientException if a part cannot be read. */
-  public Cluster read(List<Pool> pools) {
+  public Cluster read(List<Pool> pools, Collection<Request> services) {
     if (nanos.getAsLong() - rangesRead >= RANGES_KEPT.toNanos()) {
       serviceRanges = ServiceRanges.read(client);
       rangesRead = nanos.getAsLong();
@@ -91,7 +95,8 @@ public final class ClusterReader implements AutoCloseable {
         borrowed && guarded(),
         borrowed && ipvs(),
         settings.apiPort(),
-        settings.pagePort());
+        settings.pagePort(),
+        localEndpoints.read(services));
   }
 
   /** These stay when an endpoint is deleted and its data plane is not. */
@@ -135,5 +140,6 @@ public final class ClusterReader implements AutoCloseable {
   @Override
   public void close() {
     endpoints.close();
+    localEndpoints.close();
   }
 }

@@ -15,17 +15,24 @@ public final class Informers {
 
   /** Returns at once. The informer tries again for as long as its CRD or a right is missing. */
   public static <T> SharedIndexInformer<T> started(Informable<T> kind, Runnable onChange) {
+    SharedIndexInformer<T> informer = retrying(kind, onChange, "no address pool is served");
+    var _ = informer.start().thenRun(onChange);
+    return informer;
+  }
+
+  /** The same, but not started. {@code consequence}: of a list that fails, for the log. */
+  static <T> SharedIndexInformer<T> retrying(
+      Informable<T> kind, Runnable onChange, String consequence) {
     SharedIndexInformer<T> informer = kind.runnableInformer(NO_RESYNC);
     informer.exceptionHandler(
         (_, error) -> {
           LOG.atWarn()
               .addKeyValue("kind", informer.getApiTypeClass().getSimpleName())
               .addKeyValue("error", error.getMessage())
-              .log("no address pool is served until this kind can be listed");
+              .log("{} until this kind can be listed", consequence);
           return true;
         });
     informer.addEventHandler(OnChange.calling(onChange));
-    var _ = informer.start().thenRun(onChange);
     return informer;
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,8 @@ public final class LoadBalancerServices implements AutoCloseable {
 
   /** Names by uid of the Services of the last round, which may have conditions. */
   private Map<String, List<String>> known = Map.of();
+
+  private Optional<KubernetesClientException> refusal = Optional.empty();
 
   /** {@code withoutClass}: whether Services without a class are served. */
   public LoadBalancerServices(KubernetesClient client, boolean withoutClass, Runnable onChange) {
@@ -59,6 +62,7 @@ public final class LoadBalancerServices implements AutoCloseable {
 
   /** A Service with a lease is left out only if the API server confirms that, and not the cache. */
   public Listing list(List<Ledger.Lease> leases) {
+    refusal = Optional.empty();
     List<Service> served = new ArrayList<>();
     Map<IpAddress, String> strangers = new HashMap<>();
     Map<String, List<String>> missing = new HashMap<>(known);
@@ -108,6 +112,7 @@ public final class LoadBalancerServices implements AutoCloseable {
       return true;
     } catch (KubernetesClientException e) {
       if (!MergePatch.isOutdated(e)) {
+        refusal = Optional.of(e);
         LOG.atWarn()
             .addKeyValue("name", String.join("/", name(service)))
             .addKeyValue("error", e.getMessage())
@@ -115,6 +120,11 @@ public final class LoadBalancerServices implements AutoCloseable {
       }
       return false;
     }
+  }
+
+  /** The last write since {@link #list} that failed, other than for a change of its Service. */
+  public Optional<KubernetesClientException> refusal() {
+    return refusal;
   }
 
   private static List<String> name(Service service) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  *     needs it
  * @param ipvs whether kube-proxy's configuration says so; read likewise
  * @param pagePort of the operator's replicas
+ * @param localPods by namespace/name, the pods of the Services with the policy Local
  */
 public record Cluster(
     List<Node> nodes,
@@ -32,7 +33,22 @@ public record Cluster(
     boolean guarded,
     boolean ipvs,
     int apiPort,
-    int pagePort) {
+    int pagePort,
+    Map<String, ServicePods> localPods) {
+  /** Of a Service with the policy Local; without nodes if its pods are not known. */
+  public ServicePods pods(String namespace, String name) {
+    return localPods.getOrDefault(namespace + "/" + name, new ServicePods(Set.of(), Set.of()));
+  }
+
+  /** The nodes that the pool's selector matches, or that of its endpoint. */
+  List<Node> matching(Pool pool) {
+    if (pool.borrows()) {
+      var labels = endpoint(pool).map(endpoint -> endpoint.getSpec().nodeLabels());
+      return nodes.stream().filter(node -> labels.filter(node::matches).isPresent()).toList();
+    }
+    return nodes.stream().filter(node -> pool.spec().selects(node.labels())).toList();
+  }
+
   /** The endpoint whose virtual IPs the pool offers. */
   public Optional<ControlPlaneEndpoint> endpoint(Pool pool) {
     return endpoints.stream()

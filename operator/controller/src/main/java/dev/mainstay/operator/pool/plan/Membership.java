@@ -29,8 +29,7 @@ record Membership(List<Node> members, List<String> speakers, boolean introduced)
     List<String> speakers = new ArrayList<>();
     for (Node node : nodes.leaving()) {
       boolean speaks = pool.speakers().contains(node.name());
-      boolean down = !node.ready() && nodes.report(node).isEmpty();
-      if (!down && (speaks || !current.contains(node.name()))) {
+      if (!nodes.isDown(node) && (speaks || !current.contains(node.name()))) {
         members.add(node);
         if (speaks && !relieved) {
           speakers.add(node.name());

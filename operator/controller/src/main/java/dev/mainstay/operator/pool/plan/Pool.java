@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A pool with what is stored for it.
@@ -32,6 +33,24 @@ public record Pool(
   /** Whether it offers the virtual IPs of an endpoint, and has no addresses of its own. */
   public boolean borrows() {
     return spec.controlPlaneEndpoint() != null;
+  }
+
+  /** Its selector for a message, such as {@code {lb=yes, rack In [a, b]}}. */
+  String selectorText() {
+    Stream<String> labels =
+        spec.nodeLabels().entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .sorted();
+    Stream<String> expressions =
+        Stream.ofNullable(spec.nodeSelector())
+            .flatMap(selector -> selector.matchExpressions().stream())
+            .map(
+                e ->
+                    e.key()
+                        + " "
+                        + e.operator()
+                        + (e.values().isEmpty() ? "" : " [" + Problem.some(e.values()) + "]"));
+    return Stream.concat(labels, expressions).collect(Collectors.joining(", ", "{", "}"));
   }
 
   public boolean sharesAcrossNamespaces() {

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,15 +30,13 @@ import java.util.stream.Stream;
  * Where the agents of a pool run, and what they say.
  *
  * @param slot empty if all are in use
- * @param matching number of nodes that the selector matches
- * @param selected those of them that serve, by name
+ * @param selected the nodes that the pool has chosen, by name
  * @param leaving other nodes that still have a seat
  * @param reports by node; without those that do not answer
  */
 public record PoolNodes(
     Pool pool,
     Optional<PoolSlot> slot,
-    int matching,
     List<Node> selected,
     List<Node> leaving,
     Map<String, PoolReport> reports) {
@@ -48,8 +45,12 @@ public record PoolNodes(
    */
   public static final int MOST = 8;
 
-  /** For all pools, in the same order and without reports. */
-  public static List<PoolNodes> of(List<Pool> pools, Cluster cluster) {
+  /**
+   * For all pools, in the same order and without reports. Of the {@code chosen} names, the first
+   * eight count that the selector matches.
+   */
+  public static List<PoolNodes> of(
+      List<Pool> pools, Cluster cluster, Function<Pool, List<String>> chosen) {
     Map<String, PoolSlot> slots = new HashMap<>();
     List<Function<Pool, Stream<PoolSlot>>> choices =
         List.of(
@@ -66,18 +67,19 @@ public record PoolNodes(
       }
     }
     return pools.stream()
-        .map(pool -> of(pool, Optional.ofNullable(slots.get(pool.name())), cluster))
+        .map(
+            pool ->
+                of(pool, Optional.ofNullable(slots.get(pool.name())), cluster, chosen.apply(pool)))
         .toList();
   }
 
-  private static PoolNodes of(Pool pool, Optional<PoolSlot> slot, Cluster cluster) {
+  private static PoolNodes of(
+      Pool pool, Optional<PoolSlot> slot, Cluster cluster, List<String> chosen) {
     Set<String> members = pool.members();
-    List<Node> matching = cluster.nodes().stream().filter(selector(pool, cluster)).toList();
     List<Node> selected =
-        matching.stream()
-            .sorted(
-                Comparator.<Node, Boolean>comparing(node -> !members.contains(node.name()))
-                    .thenComparing(Node::name))
+        cluster.matching(pool).stream()
+            .filter(node -> chosen.contains(node.name()))
+            .sorted(Comparator.comparingInt(node -> chosen.indexOf(node.name())))
             .limit(MOST)
             .sorted(Comparator.comparing(Node::name))
             .toList();
@@ -86,15 +88,7 @@ public record PoolNodes(
             .filter(node -> members.contains(node.name()) && !selected.contains(node))
             .sorted(Comparator.comparing(Node::name))
             .toList();
-    return new PoolNodes(pool, slot, matching.size(), selected, leaving, Map.of());
-  }
-
-  private static Predicate<Node> selector(Pool pool, Cluster cluster) {
-    if (pool.borrows()) {
-      var labels = cluster.endpoint(pool).map(endpoint -> endpoint.getSpec().nodeLabels());
-      return node -> labels.filter(node::matches).isPresent();
-    }
-    return node -> pool.spec().selects(node.labels());
+    return new PoolNodes(pool, slot, selected, leaving, Map.of());
   }
 
   private static Stream<PoolSlot> allSlots() {
@@ -107,7 +101,7 @@ public record PoolNodes(
   }
 
   public PoolNodes with(Map<String, PoolReport> heard) {
-    return new PoolNodes(pool, slot, matching, selected, leaving, new TreeMap<>(heard));
+    return new PoolNodes(pool, slot, selected, leaving, new TreeMap<>(heard));
   }
 
   /** The nodes that run a pod. */
@@ -117,6 +111,11 @@ public record PoolNodes(
 
   public Optional<PoolReport> report(Node node) {
     return Optional.ofNullable(reports.get(node.name()));
+  }
+
+  /** Whether neither its kubelet nor its agent answers. */
+  boolean isDown(Node node) {
+    return !node.ready() && report(node).isEmpty();
   }
 
   /** Names of the nodes that report that they run the stored configuration. */

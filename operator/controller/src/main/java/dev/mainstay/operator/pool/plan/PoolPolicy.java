@@ -13,7 +13,6 @@ import dev.mainstay.operator.status.PoolReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -212,7 +211,7 @@ public final class PoolPolicy {
         nodes.pool(),
         PoolReason.NO_NODES,
         "spec.nodeSelector %s matches no node. Correct it, or label the nodes."
-            .formatted(new TreeMap<>(nodes.pool().spec().nodeLabels())));
+            .formatted(nodes.pool().selectorText()));
   }
 
   private static Optional<Problem> when(boolean wrong, Pool pool, PoolReason reason, String text) {

@@ -20,12 +20,7 @@ import java.util.stream.Collectors;
 record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
   void putInto(ConditionSet conditions) {
     Optional<Problem> stalled =
-        state
-            .offer()
-            .problem()
-            .filter(_ -> !state.pool().deleted())
-            .or(this::inUse)
-            .or(this::tooManyNodes);
+        state.offer().problem().filter(_ -> !state.pool().deleted()).or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
     Line available = available();
     Optional<Problem> split =
@@ -71,18 +66,6 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
                                 deleted ? "it is being deleted" : "spec.addresses was made smaller",
                                 Problem.some(all))
                         + " or let them ask for another pool or address."));
-  }
-
-  private Optional<Problem> tooManyNodes() {
-    int matching = state.offer().nodes().matching();
-    return state.pool().borrows() || matching <= PoolNodes.MOST
-        ? Optional.empty()
-        : Optional.of(
-            problem(
-                PoolReason.TOO_MANY_NODES,
-                "%d nodes are selected, and only %d can serve; status.nodes names them. Label the nodes"
-                        .formatted(matching, PoolNodes.MOST)
-                    + " that should hold addresses, and set spec.nodeSelector."));
   }
 
   /** A node that is down holds nothing up, unless another one has to join. */

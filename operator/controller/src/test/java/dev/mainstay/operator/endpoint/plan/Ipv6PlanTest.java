@@ -55,7 +55,7 @@ class Ipv6PlanTest {
   void nodeWithOnlyIpv6CountsOnlyWithAnIpv6VirtualIp() {
     // Given
     IpAddress own = IpAddress.of("fd00::11");
-    var node = new Node("cp-1", Map.of(), List.of(own), List.of(), List.of(), false, true);
+    var node = new Node("cp-1", Map.of(), List.of(own), List.of(), List.of(), false, true, false);
 
     // Then
     assertThat(node.serving(List.of(FOUR)).internalIp()).isEmpty();

@@ -42,9 +42,7 @@ class PoolConditionsTest {
         change("Ready Stalled: InvalidRange", s -> s.pool("lan", "addresses: [x]")),
         change("Ready Stalled: AddressesInUse", s -> s.pool("lan", "addresses: [192.0.2.201]")),
         change("Ready Stalled: AddressesInUse", s -> s.deletePool("lan")),
-        change(
-            "Ready Stalled: TooManyNodes",
-            s -> IntStream.rangeClosed(4, 9).forEach(n -> s.around.node(n, true, true))),
+        change("", s -> IntStream.rangeClosed(4, 9).forEach(n -> s.around.node(n, true, true))),
         change("Ready Reconciling: WaitingForAgents", s -> s.around.silent.add("n3")),
         change(
             "Ready Reconciling: Rolling",
