@@ -9,6 +9,7 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.services.Pools;
 import dev.mainstay.e2e.services.Services;
 import dev.mainstay.e2e.services.WebService;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,7 @@ interface BadPoolTests {
           pod-range,     10.244.0.77,     AddressOverlap
           service-range, 10.96.3.3,       AddressOverlap
           reversed,      NET.140-NET.130, InvalidRange
-          huge,          198.18.0.0/15,   InvalidRange
+          huge,          198.18.0.0-198.19.255.255, AddressOutsideSubnet
           """)
   default void wrongAddressesStallThePool(String pool, String entry, String reason) {
     // Given
@@ -98,6 +99,41 @@ interface BadPoolTests {
     // Then
     pools.awaitGone(SMALL);
     assertThat(cluster.kernelHolders(address, cluster.nodes())).isEmpty();
+  }
+
+  /**
+   * The Service "steady" has an address of the old range, and its requests are checked afterwards.
+   */
+  @Test
+  default void replacedAndGrowingRangeCostsNoRequest() {
+    // Given
+    Pools pools = stage().pools();
+    Services services = stage().services();
+    String steady = services.address(ServiceStage.STEADY);
+    AddressWatch watch = AddressWatch.start(stage().cluster(), steady);
+    try {
+      // When
+      pools.apply(LAN, pools.range(128, 199));
+
+      // Then
+      assertThat(pools.awaitStalled(LAN, "AddressesInUse")).contains(steady);
+
+      // When more Services come than the reserve has instances, and one asks for a distant address
+      services.apply(
+          IntStream.range(0, 20)
+              .mapToObj(i -> WebService.named("many-" + i).tcp(80))
+              .toArray(WebService[]::new));
+      String distant = services.serve(WebService.named("distant").tcp(80).at(pools.address(199)));
+
+      // Then
+      stage().assertAnswers(distant, 80);
+      IntStream.range(0, 20)
+          .forEach(i -> stage().assertAnswers(services.awaitAddress("many-" + i), 80));
+    } finally {
+      pools.apply(LAN, pools.range(200, 231));
+    }
+    stage().reset();
+    ServiceStage.assertStayed(watch.stop());
   }
 
   @Test

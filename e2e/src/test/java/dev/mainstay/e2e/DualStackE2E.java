@@ -207,7 +207,7 @@ class DualStackE2E {
     var services = new Services(cluster);
     pools.apply(
         "lan",
-        "\"%s\", \"%s\"".formatted(pools.range(200, 203), pools.range(Family.IPV6, 200, 203)));
+        "\"%s\", \"%s\"".formatted(pools.range(200, 203), cluster.subnet().cidr(Family.IPV6)));
     // The leader keeps its power, so the status does not wait for an election.
     List<LabNode> withPod = cluster.others(mainstay.replicas().leader());
     new WebPods(cluster).startOn(withPod);
@@ -224,6 +224,10 @@ class DualStackE2E {
       assertThat(new ServiceProbe(address, 80).awaitAnswer()).isEqualTo(holder.name());
     }
     LabNode holder = pools.awaitHolderWithBackup("lan", addresses.getLast());
+    services.apply(WebService.named("node").dualStack().tcp(80).at(holder.address(Family.IPV6)));
+    assertThat(services.awaitReason("node", Services.ASSIGNED, "AddressTaken"))
+        .contains(holder.name());
+    services.delete("node");
     assertNodePortsAreClosed(addresses.getLast(), holder);
     Ipv6Address.assertIsNoSource(cluster, holder);
 

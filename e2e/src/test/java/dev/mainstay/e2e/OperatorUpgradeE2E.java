@@ -11,6 +11,10 @@ import dev.mainstay.e2e.lab.OldNft;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.ServiceProbe;
+import dev.mainstay.e2e.services.Services;
+import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,12 +97,32 @@ class OperatorUpgradeE2E {
 
   @Test
   @Order(2)
-  void upgradedPoolStillFiltersPorts() {
+  void upgradedPoolStillFiltersPortsAndCanGrow() {
     assumeFalse(previous.isFirst(), previous.commit() + " has no pools");
     LabNode holder = service.awaitServed();
     service.assertOnlyTheServiceAnswers(holder);
     assertThat(OldNft.ruleset(holder).orThrow("Debian 12's nft"))
         .contains("table ip mainstay_pool_");
+
+    // When the pool becomes larger than the previous version allowed
+    var pools = new Pools(cluster);
+    var services = new Services(cluster);
+    List<String> before = poolInstances();
+    service.assertServedDuring(
+        () -> {
+          pools.apply("lan", pools.range(128, 250));
+          String distant =
+              services.serve(WebService.named("distant").tcp(80).at(pools.address(250)));
+          var _ = new ServiceProbe(distant, 80).awaitAnswer();
+        });
+
+    // Then
+    assertThat(service.awaitServed()).isEqualTo(holder);
+    assertThat(poolInstances()).hasSize(before.size() + 1).containsAll(before);
+
+    services.delete("distant");
+    pools.apply("lan", pools.range(200, 231));
+    pools.awaitReady("lan", 3);
   }
 
   @Test
@@ -177,8 +201,24 @@ class OperatorUpgradeE2E {
     if (previous.isFirst()) {
       rollOutUnderApiLoad(image, install);
     } else {
+      List<String> before = poolInstances();
       service.assertServedDuring(() -> rollOutUnderApiLoad(image, install));
+      assertThat(poolInstances()).isNotEmpty().isEqualTo(before);
     }
+  }
+
+  /** Address and router id of each instance of the pool. */
+  private static List<String> poolInstances() {
+    return cluster
+        .kubectl(
+            "get",
+            "configmap/mainstay-pool-lan",
+            "--namespace=" + Mainstay.NAMESPACE,
+            "--output=jsonpath={.data.pool\\.conf}")
+        .orThrow("get the pool's ConfigMap")
+        .lines()
+        .filter(line -> line.startsWith("instance "))
+        .toList();
   }
 
   private static void rollOutUnderApiLoad(String image, Runnable install) {
