@@ -9,6 +9,7 @@ import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.ManyNodes;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.mainstay.e2e.bench.services;
 
-import dev.mainstay.e2e.bench.ManyNodes;
 import dev.mainstay.e2e.bench.result.ServiceResult.Growth;
 import dev.mainstay.e2e.bench.result.ServiceResult.Idle;
 import dev.mainstay.e2e.bench.result.ServiceResult.LargeCluster;
 import dev.mainstay.e2e.bench.result.ServiceResult.Series;
 import dev.mainstay.e2e.bench.result.ServiceResult.Sizes;
 import dev.mainstay.e2e.lab.Family;
+import dev.mainstay.e2e.lab.ManyNodes;
 import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.lab.WideSubnet;
 import dev.mainstay.e2e.services.Pools;

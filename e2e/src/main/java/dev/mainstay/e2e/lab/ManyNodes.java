@@ -1,7 +1,5 @@
-package dev.mainstay.e2e.bench;
+package dev.mainstay.e2e.lab;
 
-import dev.mainstay.e2e.lab.KubeadmCluster;
-import dev.mainstay.e2e.lab.LabException;
 import io.fabric8.kubernetes.api.model.ContainerImage;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
