@@ -48,15 +48,20 @@ final class NodeChooser {
   }
 
   /**
-   * A pool that is invalid and has no address gets no nodes. This check leaves out the reports: a
-   * fault that only agents can see would vanish with their pods.
+   * A new pool that is invalid gets no nodes. This check leaves out the reports: a fault that only
+   * agents can see would vanish with their pods.
    */
   private void withholdFromInvalid(List<Pool> pools, Cluster cluster) {
-    if (pools.stream().anyMatch(pool -> pool.owned().isEmpty())) {
+    if (pools.stream().anyMatch(NodeChooser::isNew)) {
       PoolPolicy.offers(chosen(pools, cluster), cluster).stream()
-          .filter(offer -> offer.problem().isPresent() && offer.pool().owned().isEmpty())
+          .filter(offer -> offer.problem().isPresent() && isNew(offer.pool()))
           .forEach(offer -> choices.put(offer.pool().name(), NodeChoice.NONE));
     }
+  }
+
+  /** The pool of an endpoint has no instances that would show that it has been valid. */
+  private static boolean isNew(Pool pool) {
+    return pool.owned().isEmpty() && (!pool.borrows() || NodeChoice.stored(pool).names().isEmpty());
   }
 
   /** A pool that is starting has given no address yet, so the Services that wait for it count. */

@@ -260,6 +260,19 @@ class NodeChooserTest {
     assertThat(chosen()).isEqualTo(before);
   }
 
+  @Test
+  void poolOfAnEndpointKeepsItsPodsWithoutThePolicy() {
+    // Given
+    around.serveVirtualIp("192.0.2.100");
+    sim.pool("lan", "controlPlaneEndpoint: main").settle();
+
+    // When
+    around.guarded = false;
+
+    // Then
+    assertThat(chosen()).isEqualTo("11 12 13 14 15 16 17 18");
+  }
+
   /** The numbers of the nodes with a pod, once the pool is at rest. */
   private String chosen() {
     return sim.settle().status("lan").nodes().stream()
