@@ -16,7 +16,7 @@
 /* Each renewal wakes every program of the node that watches addresses. */
 enum { RENEW_SECONDS = 5 };
 
-enum { MAX_ADDRESSES = 8, KEEPALIVED_PROTOCOL = 18 };
+enum { MAX_ADDRESSES = 255, KEEPALIVED_PROTOCOL = 18 };
 
 struct request {
   struct nlmsghdr header;
@@ -69,7 +69,11 @@ static int change(int fd, const char *text, const char *interface, uint32_t seco
 }
 
 void renew_addresses(const char *configuration, int forever) {
-  static time_t due[MAX_ADDRESSES];
+  static struct {
+    char address[INET6_ADDRSTRLEN];
+    uint32_t seconds;
+    time_t due;
+  } last[MAX_ADDRESSES];
   struct timespec now;
   clock_gettime(CLOCK_MONOTONIC, &now);
   FILE *file = fopen(configuration, "re");
@@ -79,12 +83,16 @@ void renew_addresses(const char *configuration, int forever) {
   int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
   uint32_t seconds = FOREVER;
   char line[512], text[INET6_ADDRSTRLEN], interface[IF_NAMESIZE];
-  /* The lifetime stands before the addresses, and all of them stand in the comments at the top. */
+  /* A lifetime stands before its addresses, and all of them stand in the comments at the top. */
   for (int i = 0; i < MAX_ADDRESSES && fgets(line, sizeof line, file) != NULL && line[0] == '#';) {
     sscanf(line, "# mainstay lifetime seconds=%u", &seconds);
     if (sscanf(line, "# mainstay instance address=%45[0-9a-f.:]/%*u interface=%15s", text, interface) == 2) {
-      if (now.tv_sec >= due[i] && change(fd, text, interface, forever ? FOREVER : seconds)) {
-        due[i] = now.tv_sec + RENEW_SECONDS;
+      /* The list of a pool changes while this process runs. */
+      int due = now.tv_sec >= last[i].due || seconds != last[i].seconds || strcmp(text, last[i].address) != 0;
+      if (due && change(fd, text, interface, forever ? FOREVER : seconds)) {
+        strcpy(last[i].address, text);
+        last[i].seconds = seconds;
+        last[i].due = now.tv_sec + RENEW_SECONDS;
       }
       i++;
     }

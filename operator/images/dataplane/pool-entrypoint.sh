@@ -30,4 +30,6 @@ if ! configured; then
   done
 fi
 clean
+# Nothing renews the addresses of a killed pod, so the kernel removes them.
+mainstay-renew "$RUN/lifetimes" follow &
 exec_keepalived

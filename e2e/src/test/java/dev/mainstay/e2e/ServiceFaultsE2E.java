@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ServiceFaultsE2E implements ServiceWishTests, BadPoolTests {
+class ServiceFaultsE2E implements ServiceWishTests, ServiceHolderTests, BadPoolTests {
   private static final Duration QUIET = Duration.ofSeconds(3);
   private static final String API_SERVER = "^kube-apiserver";
 
@@ -229,6 +229,23 @@ class ServiceFaultsE2E implements ServiceWishTests, BadPoolTests {
       assertThatThrownBy(cluster::liveControlPlaneNode).hasMessageContaining("no API server");
     }
     assertDeadPeerSilencesNobody(many, servers);
+    assertNodeWithoutRulesKeepsOnly(web.address());
+  }
+
+  /** No other living node has a pod for this address. */
+  private void assertNodeWithoutRulesKeepsOnly(String address) {
+    cluster.faults().killProcess(stage.spare(), KUBE_PROXY, "STOP");
+    cluster.exec(stage.spare(), "nft", "flush", "ruleset").orThrow("nft");
+    var _ =
+        Waiting.untilSeen(
+            "cp-3 has only " + address,
+            LONG,
+            Duration.ofSeconds(1),
+            () ->
+                cluster
+                    .exec(stage.spare(), "ip", "-4", "-o", "address", "show", "label", "eth0:mp*")
+                    .orThrow("ip"),
+            shown -> shown.lines().count() == 1 && shown.contains(address + "/"));
   }
 
   /** So many that their advertisements to a dead node would fill an ordinary send buffer. */

@@ -30,7 +30,8 @@ class ArchitectureTest {
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
-          AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily\
+          AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily
+          Assessment Comparison ConfigVersions FaultTexts Handover HoldTimer\
           """
               .split("\\s"));
 

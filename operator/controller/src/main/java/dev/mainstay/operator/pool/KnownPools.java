@@ -56,7 +56,7 @@ public final class KnownPools {
     List<AddressPool> known =
         all().stream().sorted(Comparator.comparing(p -> p.getMetadata().getName())).toList();
     Map<Agent, PoolReport> reports =
-        agents.ask(known.stream().flatMap(KnownPools::agents).toList());
+        agents.ask(known.stream().flatMap(KnownPools::agents).toList(), Map.of());
     return new PoolPage(
         known.stream()
             .flatMap(

@@ -8,6 +8,7 @@ import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.pool.assign.AddressRequest;
 import dev.mainstay.operator.pool.assign.Allocator;
 import dev.mainstay.operator.pool.assign.Assignments;
+import dev.mainstay.operator.pool.assign.NodeStatesFactory;
 import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.cluster.AgentPoller;
 import dev.mainstay.operator.pool.cluster.ClusterReader;
@@ -24,6 +25,7 @@ import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.report.Debounce;
 import dev.mainstay.operator.pool.report.HolderStatus;
 import dev.mainstay.operator.pool.report.PoolState;
+import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import io.fabric8.kubernetes.api.model.Service;
@@ -133,7 +135,8 @@ final class PoolReconciler implements AutoCloseable {
       configMaps.delete(pool);
     } else if (offer.nodes().slot().isPresent()) {
       PoolSlot slot = offer.nodes().slot().get();
-      next = Optional.of(planner.next(offer, slot, assignments.uses(pool)));
+      NodeStates nodeStates = NodeStatesFactory.of(offer.nodes(), users, cluster);
+      next = Optional.of(planner.next(offer, slot, assignments.uses(pool)).with(nodeStates));
       configMaps.write(pool, next.get(), assignments.ledger(offer));
       pods.announce(offer.nodes(), next.get());
       replacing = pods.update(offer.nodes(), slot);

@@ -10,6 +10,7 @@ public enum PoolReason implements Reason {
   ROLLING("Rolling"),
   NO_HOLDER("NoHolder"),
   SEVERAL_HOLDERS("SeveralHolders"),
+  HOLDER_IMPAIRED("HolderImpaired"),
   NO_BACKUP("NoBackup"),
   NOT_OBSERVED("NotObserved"),
   // A pool is stalled.

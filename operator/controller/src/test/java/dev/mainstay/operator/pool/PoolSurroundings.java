@@ -61,6 +61,9 @@ public final class PoolSurroundings {
 
   public boolean ipvsFound;
 
+  /** What each holder says about itself. */
+  public String holderFault = "";
+
   /** The configuration that a node runs. */
   public BiFunction<Pool, String, Optional<PoolConfig>> running = (pool, _) -> pool.config();
 
@@ -143,7 +146,7 @@ public final class PoolSurroundings {
             addresses.add(new PoolReport.Address(address, State.FOREIGN, "00:00:5e:00:53:01")));
     config.stream()
         .flatMap(c -> c.uses().stream())
-        .forEach(use -> addresses.add(new PoolReport.Address(use.address(), state, "")));
+        .forEach(use -> addresses.add(new PoolReport.Address(use.address(), state, holderFault)));
     List<IpPrefix> own = new ArrayList<>(otherAddresses);
     own.addFirst(new IpPrefix(node.internalIp().orElseThrow(), 24));
     IpAddress ipv6 = IpAddress.of("2001:db8::1" + node.name().substring(1));

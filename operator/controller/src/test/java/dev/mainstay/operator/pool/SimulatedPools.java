@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.operator.etcd.TestTime;
 import dev.mainstay.operator.pool.assign.Allocator;
 import dev.mainstay.operator.pool.assign.Assignments;
+import dev.mainstay.operator.pool.assign.NodeStatesFactory;
 import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.Cluster;
 import dev.mainstay.operator.pool.plan.ConfigPlanner;
@@ -188,7 +189,13 @@ public final class SimulatedPools {
       return;
     }
     Optional<PoolConfig> next =
-        offer.nodes().slot().map(slot -> planner.next(offer, slot, assignments.uses(pool)));
+        offer
+            .nodes()
+            .slot()
+            .map(slot -> planner.next(offer, slot, assignments.uses(pool)))
+            .map(
+                config ->
+                    config.with(NodeStatesFactory.of(offer.nodes(), users, around.cluster())));
     List<HolderStatus> seen =
         users.keySet().stream()
             .map(a -> HolderStatus.of(offer.nodes(), a, around.cluster()))

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,11 +32,17 @@ class PoolLoopTest {
   private static final String SERVICES = "/api/v1/namespaces/default/services";
   private static final String OPERAND = "mainstay-pool-main";
 
+  private final AtomicBoolean toldOfConfig = new AtomicBoolean();
+
   @Test
   void serviceGetsItsAddressAfterTheLedgerAndDeletionLeavesNothing(@TempDir Path folder)
       throws Exception {
     try (var loop = new OperatorLoop(folder);
-        var _ = new LocalServer(new PoolSlot(0).statusPort(), "/status", _ -> report(loop))) {
+        var _ =
+            new LocalServer(
+                new PoolSlot(0).statusPort(),
+                "/status",
+                asked -> report(loop, asked.getRequestURI().getQuery()))) {
       // Given
       var user = new User(loop);
       loop.objects().delete(OperatorLoop.ENDPOINTS, "main");
@@ -47,6 +54,7 @@ class PoolLoopTest {
            'spec': {'addresses': ['192.0.2.200/30'], 'nodeSelector': {'matchLabels': {'lb': 'yes'}}}}""");
       loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class"));
       loop.awaitCondition(POOLS, "Ready", "True AsExpected");
+      loop.eventually(() -> assertThat(toldOfConfig).isTrue());
 
       // When another leader seems to write the ledger
       try (Refusal conflict = loop.refuse(Integer.MAX_VALUE, "PATCH", "configmaps", 409)) {
@@ -109,9 +117,12 @@ class PoolLoopTest {
     }
   }
 
-  private static LocalServer.Page report(OperatorLoop loop) {
+  private LocalServer.Page report(OperatorLoop loop, String query) {
     Optional<String> text =
         loop.objects().get(CONFIG_MAPS, OPERAND).map(m -> m.at("/data/" + PoolConfig.KEY).asText());
+    toldOfConfig.compareAndSet(
+        false,
+        text.map(t -> "config=" + ConfigHash.of(t)).filter(q -> q.equals(query)).isPresent());
     var report =
         new PoolReport(
             "cp-1",

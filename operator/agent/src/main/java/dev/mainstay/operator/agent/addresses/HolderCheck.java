@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
+import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.Time;
@@ -59,7 +60,7 @@ public final class HolderCheck {
       long end = time.millis() + HolderSearch.listeningMillis(vrrp);
       while (!listener.heard()) {
         if (time.millis() >= end) {
-          return Optional.of(HolderSearch.unheard(vrrp, holder.get()));
+          return Optional.of(HolderSearch.unheard(vrrp, HttpResponses.name(holder.get())));
         }
         pause();
       }

@@ -1,6 +1,5 @@
 package dev.mainstay.operator.agent.addresses;
 
-import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.util.Collection;
 import java.util.HashSet;
@@ -32,10 +31,10 @@ public final class HolderSearch {
     return 2 * vrrp.intervalMillis() + 1000;
   }
 
-  /** {@code answer}: of the holder to {@code /whoami}. */
-  public static String unheard(Vrrp vrrp, String answer) {
+  /** {@code holder}: name of the node that has the address. */
+  public static String unheard(Vrrp vrrp, String holder) {
     return "no VRRP (IP protocol 112) arrives from %s, which has %s"
-        .formatted(HttpResponses.name(answer), vrrp.address());
+        .formatted(holder, vrrp.address());
   }
 
   /**

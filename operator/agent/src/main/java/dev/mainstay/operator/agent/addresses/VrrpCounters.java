@@ -12,6 +12,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,13 +20,24 @@ import java.util.regex.Pattern;
  * Text for nftables that counts the VRRP advertisements of the other nodes. Java cannot open a raw
  * socket. The rule comes after those of a firewall, so it counts what keepalived would receive.
  *
+ * @param owner beginning of the table's name
  * @param instances all of that family
  */
-public record VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
+public record VrrpCounters(ConfigWord owner, Family family, List<Vrrp> instances) {
   private static final Pattern HEARD = Pattern.compile("packets [1-9]");
 
+  /** For an endpoint. */
+  public VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
+    this(joined(word("mainstay_"), whole(slot.number())), family, instances);
+  }
+
+  /** For a pool. */
+  public VrrpCounters(PoolSlot slot, Family family, List<Vrrp> instances) {
+    this(joined(word("mainstay_pool_"), whole(slot.number())), family, instances);
+  }
+
   public String name() {
-    return "mainstay_" + slot.number() + "_vrrp";
+    return table().text();
   }
 
   /** As nft names the family of the table. */
@@ -34,7 +46,7 @@ public record VrrpCounters(PortSlot slot, Family family, List<Vrrp> instances) {
   }
 
   private ConfigWord table() {
-    return joined(word("mainstay_"), whole(slot.number()), word("_vrrp"));
+    return joined(owner, word("_vrrp"));
   }
 
   public String create() {

@@ -4,8 +4,10 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Listens for VRRP advertisements of the other nodes until it is closed. */
 public final class VrrpListener implements AutoCloseable {
@@ -15,10 +17,19 @@ public final class VrrpListener implements AutoCloseable {
   private final List<VrrpCounters> tables = new ArrayList<>();
 
   public VrrpListener(Machine machine, List<Vrrp> instances) {
-    this.node = machine.node();
+    this(machine.node(), instances, (family, own) -> new VrrpCounters(machine.slot(), family, own));
+  }
+
+  public VrrpListener(Node node, PoolSlot slot, List<Vrrp> instances) {
+    this(node, instances, (family, own) -> new VrrpCounters(slot, family, own));
+  }
+
+  private VrrpListener(
+      Node node, List<Vrrp> instances, BiFunction<Family, List<Vrrp>, VrrpCounters> table) {
+    this.node = node;
     for (Family family : Family.values()) {
       List<Vrrp> own = instances.stream().filter(v -> v.address().family() == family).toList();
-      var counters = new VrrpCounters(machine.slot(), family, own);
+      var counters = table.apply(family, own);
       if (!own.isEmpty() && node.run(List.of("nft", "-f", "-"), counters.create()).ok()) {
         tables.add(counters);
       }
@@ -26,7 +37,7 @@ public final class VrrpListener implements AutoCloseable {
   }
 
   /** False if the kernel does not allow it. */
-  boolean works() {
+  public boolean works() {
     return !tables.isEmpty();
   }
 

@@ -114,6 +114,15 @@ public final class LocalNode implements Node {
   }
 
   @Override
+  public boolean hasNftRules(Family family, String table, String chain) {
+    try {
+      return NftRules.any(family, table, chain);
+    } catch (IOException e) {
+      return false; // nft fails for the same cause, and its error is reported
+    }
+  }
+
+  @Override
   public String nftStamp(Family family, String table) {
     try {
       return NftRules.stamp(family, table);

@@ -36,6 +36,9 @@ public interface Node {
   /** Number of rules in a table of nftables, of any family; 0 if the kernel does not tell. */
   int nftRules(String table);
 
+  /** Whether a chain of nftables has a rule; false if the kernel does not tell. */
+  boolean hasNftRules(Family family, String table, String chain);
+
   /**
    * Changes when the table gains or loses rules, or is replaced: a firewall may load a copy that
    * somebody saved long ago.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The pages of one node. Only clients on the node itself and clients with the token may read status
@@ -81,9 +80,7 @@ public final class NodePages implements Pages {
    * address has to do, because a failover must not depend on the API.
    */
   private Page clients(String authorization, IpAddress source) {
-    List<String> known = content.digests();
-    boolean agent =
-        known.isEmpty() || Stream.of(authorization.split(" ", -1)).anyMatch(known::contains);
+    boolean agent = Tokens.admitAgent(authorization, content.digests());
     return (agent ? clients.apply(source) : Optional.<String>empty())
         .map(list -> Page.text(200, list))
         .orElseGet(() -> Page.text(403, "only for the other nodes of this endpoint\n"));

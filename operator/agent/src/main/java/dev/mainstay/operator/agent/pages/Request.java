@@ -6,11 +6,20 @@ import java.util.Optional;
 /**
  * An HTTP request without its body. No page needs one.
  *
- * @param path without the query
+ * @param target the path with its query
  * @param authorization value of that header; empty text without it
  * @param last whether the connection ends after the answer
  */
-public record Request(String method, String path, String authorization, boolean last) {
+public record Request(String method, String target, String authorization, boolean last) {
+  public String path() {
+    return target.split("\\?", 2)[0];
+  }
+
+  /** Empty text if there is none. */
+  String query() {
+    return target.substring(Math.min(path().length() + 1, target.length()));
+  }
+
   /**
    * Reads the head of a request. Returns empty if it is not HTTP.
    *
@@ -36,9 +45,6 @@ public record Request(String method, String path, String authorization, boolean 
         default -> {}
       }
     }
-    int query = first[1].indexOf('?');
-    return Optional.of(
-        new Request(
-            first[0], query < 0 ? first[1] : first[1].substring(0, query), authorization, last));
+    return Optional.of(new Request(first[0], first[1], authorization, last));
   }
 }

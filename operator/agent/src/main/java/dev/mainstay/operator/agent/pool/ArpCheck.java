@@ -8,10 +8,12 @@ import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -117,7 +119,7 @@ final class ArpCheck {
   }
 
   private static Stream<IpAddress> sources(AssignedAddress duty) {
-    return duty.instance().seats().stream().filter(s -> !s.equals(duty.seat())).map(Seat::source);
+    return duty.peers().stream().map(Seat::source);
   }
 
   /** Ends the check that is under way, if the replies have had their time. */
@@ -132,7 +134,9 @@ final class ArpCheck {
     for (AssignedAddress duty : asked) {
       try {
         String stranger = stranger(duty, replies);
-        known.put(duty.address(), of(duty.address()).after(stranger, time.millis()));
+        known.put(
+            duty.address(),
+            of(duty.address()).after(stranger, holder(duty, replies), time.millis()));
       } catch (IOException e) {
         fail(duty, e);
       }
@@ -152,6 +156,13 @@ final class ArpCheck {
       strangers.removeAll(arp.ownHardwareAddresses());
     }
     return strangers.isEmpty() ? "" : strangers.first();
+  }
+
+  private Optional<Seat> holder(AssignedAddress duty, Map<IpAddress, Set<String>> replies) {
+    Set<String> owners = replies.getOrDefault(duty.address(), Set.of());
+    return duty.peers().stream()
+        .filter(peer -> !Collections.disjoint(owners, peers.getOrDefault(peer.source(), Set.of())))
+        .findFirst();
   }
 
   private void fail(AssignedAddress duty, IOException e) {

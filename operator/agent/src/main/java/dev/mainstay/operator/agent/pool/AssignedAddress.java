@@ -16,16 +16,16 @@ import java.util.Optional;
  *
  * @param rank 0 if the address prefers this node
  * @param use empty while no Service has the address
- * @param speaker whether the node may hold addresses at all
+ * @param config of the whole pool
  * @param since when the agent first saw the use with its present health ports
  */
 record AssignedAddress(
-    Instance instance, Seat seat, int rank, Optional<Use> use, boolean speaker, long since) {
+    Instance instance, Seat seat, int rank, Optional<Use> use, PoolConfig config, long since) {
   /** The node's duties in a configuration that follows the one with the duties {@code before}. */
   static List<AssignedAddress> of(
       PoolConfig config, String node, List<AssignedAddress> before, long millis) {
     List<AssignedAddress> duties = new ArrayList<>();
-    boolean speaker = config.speakers().contains(node);
+
     for (Instance instance : config.instances()) {
       Optional<Use> use = config.use(instance.address());
       long since =
@@ -40,7 +40,7 @@ record AssignedAddress(
           .map(
               s ->
                   new AssignedAddress(
-                      instance, s, PoolConfigWriter.rank(instance, s), use, speaker, since))
+                      instance, s, PoolConfigWriter.rank(instance, s), use, config, since))
           .ifPresent(duties::add);
     }
     return List.copyOf(duties);
@@ -52,7 +52,27 @@ record AssignedAddress(
 
   /** Whether the operator lets this node hold the address. */
   boolean isOffered() {
-    return speaker && !seat.joining() && use.isPresent();
+    return speaks(seat) && use.isPresent();
+  }
+
+  private boolean speaks(Seat one) {
+    return !one.joining() && config.speakers().contains(one.node());
+  }
+
+  /** The seats of the other nodes. */
+  List<Seat> peers() {
+    return instance.seats().stream().filter(other -> !other.equals(seat)).toList();
+  }
+
+  /** With the policy Local: whether the operator knows of a pod there that serves. */
+  boolean hasServingPod(Seat one) {
+    return config.nodeStates().serves(one.node(), address());
+  }
+
+  /** Whether the configuration has another node that could hold the address. */
+  boolean hasSuccessor() {
+    boolean local = use.filter(used -> !used.healthPorts().isEmpty()).isPresent();
+    return peers().stream().anyMatch(peer -> speaks(peer) && (!local || hasServingPod(peer)));
   }
 
   /** The seat's interface, if it has the source address. */

@@ -1,48 +1,69 @@
 package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.node.Link;
+import dev.mainstay.operator.protocol.pool.Impairment;
+import dev.mainstay.operator.protocol.pool.PeerReport.Candidate;
+import dev.mainstay.operator.protocol.pool.PeerReport.Role;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
 import dev.mainstay.operator.protocol.pool.PoolReport.Address;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * All that decides whether keepalived may take an address on this node, except the port filter.
  *
- * @param released whether it may now
+ * @param enabled whether it may now
  * @param link the seat's interface, if it has the source address
- * @param fitness see {@link Fitness#of}
+ * @param heard whether the VRRP of the peer that has the address arrives
  */
 record Eligibility(
     AssignedAddress duty,
-    boolean released,
+    boolean enabled,
     Optional<Link> link,
     boolean ipvs,
-    State fitness,
+    Assessment assessment,
     Ownership ownership,
+    boolean heard,
     long millis) {
   /** The preferred node gets a head start, which spreads the addresses over the nodes. */
   private static final int RANK_MILLIS = 250;
 
-  /** Whether the address is to be released, or to stay so. */
-  boolean releases() {
-    return released ? isAble() : isCandidate() && !waitsForTurn() && ownership.isFree(millis);
+  /** A node with a fault comes after all ranks, because it would have to hand over at once. */
+  private static final int FAULT_MILLIS = 2500;
+
+  /** Whether the instance is to be enabled, or to stay so. */
+  boolean isEligible() {
+    if (enabled) {
+      return isAble();
+    }
+    return isCandidate()
+        && !waitsForTurn()
+        && ownership.isFree(millis)
+        && (ownership.holder().isEmpty() || (heard && assessment.joinsHolder()));
   }
 
   private boolean isAble() {
-    return duty.isOffered() && link.isPresent() && fitness == State.BACKUP;
+    return link.isPresent() && assessment.able() && !assessment.givesWay();
   }
 
-  /** Whether only its turn and the ARP check are missing. */
-  boolean isCandidate() {
-    return !released && isAble() && !ipvs;
+  /** Whether only its turn and the checks of the network are missing. */
+  private boolean isCandidate() {
+    return !enabled && isAble() && !ipvs;
   }
 
   boolean waitsForTurn() {
-    return isCandidate() && millis - duty.since() < (long) duty.rank() * RANK_MILLIS;
+    int turn = duty.rank() * RANK_MILLIS + (assessment.faults().isEmpty() ? 0 : FAULT_MILLIS);
+    return isCandidate() && millis - duty.since() < turn;
   }
 
   boolean needsArpCheck() {
-    return !released && isUp() && !releases() && ownership.isDue(isCandidate(), millis);
+    return !enabled && isUp() && !isEligible() && ownership.isDue(isCandidate(), millis);
+  }
+
+  /** The holder whose VRRP has to arrive first. */
+  Optional<Seat> awaitedHolder() {
+    return ownership.holder().filter(_ -> isCandidate() && isUp() && assessment.joinsHolder());
   }
 
   /** The lowest is checked first, so that the preferred node keeps its head start. */
@@ -57,13 +78,32 @@ record Eligibility(
   /**
    * The entry of an address that the kernel does not have; none for an unused one that is free.
    *
-   * @param ready whether the address is released now, and keepalived works
+   * @param ready whether the instance is enabled now, and keepalived works
    */
   Optional<Address> entry(boolean ready) {
     if (ownership.isForeign()) {
       return Optional.of(new Address(duty.address(), State.FOREIGN, ownership.foreign()));
     }
-    State state = fitness == State.BACKUP && !(ready && isUp()) ? State.WAITING : fitness;
-    return duty.use().map(_ -> new Address(duty.address(), state, ""));
+    return duty.use().map(_ -> new Address(duty.address(), state(ready), ""));
+  }
+
+  private State state(boolean ready) {
+    Set<Impairment> own = assessment.impairments();
+    if (duty.isOffered() && (!assessment.able() || own.contains(Impairment.NO_READY_POD))) {
+      return State.NO_POD;
+    }
+    if (own.contains(Impairment.PROXY_UNHEALTHY) || own.contains(Impairment.NO_RULES)) {
+      return State.PROXY_UNHEALTHY;
+    }
+    return ready && isUp() && own.stream().noneMatch(Impairment::losesTraffic)
+        ? State.BACKUP
+        : State.WAITING;
+  }
+
+  /** The entry for the peers. {@code ready}: as for {@link #entry}. */
+  Candidate candidate(boolean ready, boolean holds) {
+    Role active = holds ? Role.HOLDER : Role.STANDBY;
+    return new Candidate(
+        ready && isUp() ? active : Role.PASSIVE, assessment.impairments(), assessment.ports());
   }
 }

@@ -9,10 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether kube-proxy on this node can serve an address. */
+/** Whether this node has the ready pods that an address with the policy Local needs. */
 final class Fitness {
-  /** kube-proxy's own health port. All other ports are those of Services with the policy Local. */
-  static final int PROXY_PORT = 10256;
 
   /** While kube-proxy restarts, its rules still work. */
   static final int MEMORY_MILLIS = 120_000;
@@ -29,14 +27,9 @@ final class Fitness {
 
   /** The ports that have to be asked for a use. */
   static List<Port> ports(Use use) {
-    List<Integer> numbers = use.healthPorts().isEmpty() ? List.of(PROXY_PORT) : use.healthPorts();
-    return numbers.stream().map(number -> new Port(use.address().family(), number)).toList();
-  }
-
-  /** kube-proxy answers 503 if one family is unwell. Newer versions say in the body which one. */
-  static boolean isHealthy(Family family, int status, String body) {
-    String fine = "(?i)\"" + family + "\"\\s*:\\s*\\{[^}]*\"healthy\"\\s*:\\s*true";
-    return status != 503 || Pattern.compile(fine).matcher(body).find();
+    return use.healthPorts().stream()
+        .map(number -> new Port(use.address().family(), number))
+        .toList();
   }
 
   /** kube-proxy answers 503 both without pods and while it is unwell, so only the body counts. */
@@ -48,24 +41,25 @@ final class Fitness {
   /**
    * Returns BACKUP if the node is fit, and otherwise why it is not.
    *
-   * @param released whether keepalived may have the address now. It then keeps it while the first
-   *     answer is missing, after a restart of the agent or a change of the policy
+   * @param enabled whether keepalived may have the address now. It then keeps it while the first
+   *     answer is missing, after a restart of the agent or a change of the policy, and while the
+   *     operator knows of a pod
    */
-  static State of(AssignedAddress duty, boolean released, Map<Port, Result> results, long millis) {
+  static State of(AssignedAddress duty, boolean enabled, Map<Port, Result> results, long millis) {
     if (!duty.isOffered()) {
       return State.WAITING;
     }
     Use use = duty.use().orElseThrow();
-    boolean local = !use.healthPorts().isEmpty();
-    boolean trusted = released && millis - duty.since() < MEMORY_MILLIS;
+    boolean trusted =
+        enabled && (millis - duty.since() < MEMORY_MILLIS || duty.hasServingPod(duty.seat()));
     for (Port port : ports(use)) {
       Result result = results.get(port);
       if (result == null || millis - result.millis() >= MEMORY_MILLIS) {
         if (!trusted) {
-          return local ? State.NO_POD : State.WAITING;
+          return State.NO_POD;
         }
       } else if (!result.good()) {
-        return local ? State.NO_POD : State.PROXY_UNHEALTHY;
+        return State.NO_POD;
       }
     }
     return State.BACKUP;

@@ -1,17 +1,21 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import java.util.Optional;
+
 /**
  * What ARP has told about an address.
  *
  * @param foreign hardware address of a machine that has it and is no node of the pool; or empty
+ * @param holder the peer that has it
  * @param millis when that was last confirmed
  * @param doubts how many checks in a row have said otherwise since then
  */
-record Ownership(String foreign, long millis, int doubts) {
+record Ownership(String foreign, Optional<Seat> holder, long millis, int doubts) {
   private static final long NEVER = Long.MIN_VALUE / 2;
-  static final Ownership UNKNOWN = new Ownership("", NEVER, 0);
+  static final Ownership UNKNOWN = new Ownership("", Optional.empty(), NEVER, 0);
 
-  /** One lost reply must neither make a peer look foreign nor a foreign address look free. */
+  /** One lost reply must neither make a peer look foreign nor an address in use look free. */
   private static final int PROOF = 3;
 
   private static final int FRESH_MILLIS = 1000;
@@ -19,15 +23,16 @@ record Ownership(String foreign, long millis, int doubts) {
   private static final int IDLE_MILLIS = 60_000;
 
   /** {@code stranger}: who has answered and is not known as a peer; empty text for nobody. */
-  Ownership after(String stranger, long now) {
-    return stranger.isEmpty() == foreign.isEmpty() || doubts + 1 >= PROOF
-        ? new Ownership(stranger, now, 0)
-        : new Ownership(foreign, millis, doubts + 1);
+  Ownership after(String stranger, Optional<Seat> peer, long now) {
+    boolean vanished = holder.isPresent() && peer.isEmpty() && now - millis < FOREIGN_MILLIS;
+    return (stranger.isEmpty() == foreign.isEmpty() && !vanished) || doubts + 1 >= PROOF
+        ? new Ownership(stranger, peer, now, 0)
+        : new Ownership(foreign, holder, millis, doubts + 1);
   }
 
   /** The same, but it has to be confirmed at once. */
   Ownership outdated() {
-    return new Ownership(foreign, NEVER, 0);
+    return new Ownership(foreign, holder, NEVER, 0);
   }
 
   boolean isConfirmed() {
@@ -42,7 +47,7 @@ record Ownership(String foreign, long millis, int doubts) {
     return !isForeign() && doubts == 0 && now - millis < FRESH_MILLIS;
   }
 
-  /** {@code wanted}: whether the node would like to release the address. */
+  /** {@code wanted}: whether the node would like to take the address. */
   boolean isDue(boolean wanted, long now) {
     int every = isForeign() ? FOREIGN_MILLIS : wanted ? FRESH_MILLIS : IDLE_MILLIS;
     return doubts > 0 || now - millis >= every;

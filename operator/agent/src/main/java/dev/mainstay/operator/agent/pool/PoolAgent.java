@@ -5,16 +5,14 @@ import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
-import dev.mainstay.operator.protocol.pool.PoolReport.Address;
-import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +34,9 @@ final class PoolAgent {
   private final ArpCheck arp;
   private final List<PortFilter> filters;
   private final Strays strays;
+  private final Handovers handovers;
+  private final AdvertisementCheck advertisements;
+  private final FaultTexts faults = new FaultTexts();
   private final PoolKeepalived keepalived;
   private final ProblemLog problems;
 
@@ -43,6 +44,8 @@ final class PoolAgent {
   private String watched = "";
   private String reported = "";
   private boolean hurries;
+  private boolean lifetimesWritten;
+  private PeerReport forPeers = new PeerReport("", Map.of());
 
   /**
    * Creates the agent.
@@ -50,11 +53,19 @@ final class PoolAgent {
    * @param root folder in which it finds all its files; {@code /} except in tests
    * @param sources tells keepalived whether the node has its source addresses
    */
-  PoolAgent(PoolHost host, Path root, Arp arp, ProxyWatch proxy, Consumer<List<Link>> sources)
+  PoolAgent(
+      PoolHost host,
+      Path root,
+      Arp arp,
+      ProxyWatch proxy,
+      Handovers handovers,
+      Consumer<List<Link>> sources)
       throws IOException {
     this.host = host;
     this.ipvsInterface = root.resolve("sys/class/net").resolve(Interfaces.IPVS).toFile();
     this.proxy = proxy;
+    this.handovers = handovers;
+    this.advertisements = new AdvertisementCheck(host);
     this.sources = sources;
     this.tracks = new TrackFiles(host);
     this.loader = new PoolLoader(host, tracks, offered(root).resolve(PoolConfig.KEY));
@@ -63,7 +74,7 @@ final class PoolAgent {
     this.strays = new Strays(host);
     this.keepalived = new PoolKeepalived(host, loader);
     this.problems = new ProblemLog(host::log);
-    this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.released());
+    this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.enabled());
   }
 
   /** The volume of the pool's ConfigMap. */
@@ -76,6 +87,11 @@ final class PoolAgent {
     return hurries;
   }
 
+  /** The result of the last round for the other agents. */
+  PeerReport forPeers() {
+    return forPeers;
+  }
+
   /** Everything that is done once a second, and whenever something changes. */
   PoolReport round() {
     loader.load();
@@ -84,34 +100,36 @@ final class PoolAgent {
       watched = loader.hash();
       proxy.watch(duties);
       arp.watch(duties);
+      lifetimesWritten = false;
     }
+    lifetimesWritten = lifetimesWritten || Lifetimes.write(host, duties);
     List<Link> links = host.node().links();
     if (links.isEmpty()) {
       throw new IllegalStateException("the node's interfaces cannot be read");
     }
     Set<IpAddress> before = new HashSet<>(held);
-    before.addAll(tracks.released());
+    before.addAll(tracks.enabled());
     held = Interfaces.held(links, duties, before);
     sources.accept(links);
     keepalived.next(!duties.isEmpty(), !held.isEmpty());
 
     strays.remove(held, duties, links);
     arp.collect();
+    advertisements.collect();
     boolean ipvs = ipvsInterface.exists();
-    List<Eligibility> standings = duties.stream().map(duty -> standing(duty, links, ipvs)).toList();
-    release(standings);
-    arp.ask(
-        standings.stream()
-            .filter(Eligibility::needsArpCheck)
-            .sorted(Comparator.comparingInt(Eligibility::urgency))
-            .map(Eligibility::duty)
-            .toList(),
-        links);
-
+    Map<IpAddress, Assessment> assessments = assess(duties);
+    List<Eligibility> all =
+        duties.stream().map(duty -> eligibility(duty, links, ipvs, assessments)).toList();
+    enable(all);
+    askNetwork(all, links);
+    var reports = new AddressReports(all, held, keepalived.works() ? tracks.enabled() : Set.of());
+    forPeers = reports.forPeers(loader.hash());
     hurries =
         arp.awaitsReplies()
-            || standings.stream().anyMatch(Eligibility::waitsForTurn)
             || keepalived.awaitsTurn()
+            || advertisements.hurries()
+            || handovers.hurries()
+            || all.stream().anyMatch(Eligibility::waitsForTurn)
             || (!held.isEmpty() && !keepalived.works());
     // The operator gives addresses out when it sees the hash, so foreign ones must be known by
     // then.
@@ -119,54 +137,91 @@ final class PoolAgent {
       reported = loader.hash();
     }
     return new PoolReport(
-        host.name(), reported, problem(), ipvs, Interfaces.own(links, held), entries(standings));
+        host.name(),
+        reported,
+        problem(),
+        ipvs,
+        Interfaces.own(links, held),
+        reports.forOperator(faults));
   }
 
-  private Eligibility standing(AssignedAddress duty, List<Link> links, boolean ipvs) {
+  private Map<IpAddress, Assessment> assess(List<AssignedAddress> duties) {
     long now = host.time().millis();
-    boolean released = tracks.released().contains(duty.address());
-    State fitness = Fitness.of(duty, released, proxy.results(), now);
+    var offered =
+        duties.stream().filter(AssignedAddress::isOffered).map(duty -> facts(duty, now)).toList();
+    Map<IpAddress, Assessment> assessments = handovers.next(offered, loader.hash(), now);
+    faults.observe(assessments.values(), now);
+    return assessments;
+  }
+
+  private Handovers.Facts facts(AssignedAddress duty, long now) {
+    IpAddress address = duty.address();
+    boolean enabled = tracks.enabled().contains(address);
+    return new Handovers.Facts(
+        duty,
+        Fitness.of(duty, enabled, proxy.results(), now),
+        enabled,
+        enabled && held.contains(address),
+        filters.stream().anyMatch(filter -> filter.isOutdated(address)));
+  }
+
+  private Eligibility eligibility(
+      AssignedAddress duty,
+      List<Link> links,
+      boolean ipvs,
+      Map<IpAddress, Assessment> assessments) {
+    Ownership ownership = arp.of(duty.address());
     return new Eligibility(
-        duty, released, duty.link(links), ipvs, fitness, arp.of(duty.address()), now);
+        duty,
+        tracks.enabled().contains(duty.address()),
+        duty.link(links),
+        ipvs,
+        assessments.getOrDefault(duty.address(), Assessment.NOT_OFFERED),
+        ownership,
+        ownership.holder().filter(advertisements::hears).isPresent(),
+        host.time().millis());
+  }
+
+  private void askNetwork(List<Eligibility> all, List<Link> links) {
+    advertisements.listen(all);
+    arp.ask(
+        all.stream()
+            .filter(Eligibility::needsArpCheck)
+            .sorted(Comparator.comparingInt(Eligibility::urgency))
+            .map(Eligibility::duty)
+            .toList(),
+        links);
   }
 
   /** The filter has an address before keepalived may take it, and until the kernel has lost it. */
-  private void release(List<Eligibility> standings) {
+  private void enable(List<Eligibility> all) {
     Set<IpAddress> wanted = new HashSet<>();
     Map<IpAddress, List<ServicePort>> open = new HashMap<>();
     held.forEach(address -> open.put(address, List.of()));
-    tracks.released().forEach(address -> open.put(address, List.of()));
-    for (Eligibility standing : standings) {
-      IpAddress address = standing.duty().address();
-      if (standing.releases() && keepalived.followsFiles()) {
+    tracks.enabled().forEach(address -> open.put(address, List.of()));
+    for (Eligibility one : all) {
+      IpAddress address = one.duty().address();
+      if (one.isEligible() && keepalived.followsFiles()) {
         wanted.add(address);
       }
       if (wanted.contains(address) || open.containsKey(address)) {
-        open.put(address, standing.duty().use().map(Use::ports).orElse(List.of()));
+        open.put(address, one.duty().use().map(Use::ports).orElse(List.of()));
       }
     }
     filters.forEach(filter -> filter.ensure(open));
     wanted.removeIf(address -> filters.stream().noneMatch(filter -> filter.covers(address)));
-    tracks.releaseOnly(wanted);
-  }
-
-  private List<Address> entries(List<Eligibility> standings) {
-    List<Address> entries = new ArrayList<>();
-    held.forEach(address -> entries.add(new Address(address, State.HOLDS, "")));
-    for (Eligibility standing : standings) {
-      IpAddress address = standing.duty().address();
-      if (!held.contains(address)) {
-        boolean ready = keepalived.works() && tracks.released().contains(address);
-        standing.entry(ready).ifPresent(entries::add);
-      }
-    }
-    return entries;
+    tracks.enableOnly(wanted);
   }
 
   private String problem() {
     String problem =
         Stream.concat(
-                Stream.of(loader.problem(), keepalived.problem(), arp.problem()),
+                Stream.of(
+                    loader.problem(),
+                    keepalived.problem(),
+                    arp.problem(),
+                    advertisements.problem(),
+                    faults.worst()),
                 filters.stream().map(PortFilter::problem))
             .distinct()
             .filter(text -> !text.isEmpty())
@@ -183,7 +238,8 @@ final class PoolAgent {
     if (!held.isEmpty() || host.files().keepalived(host.node()).vrrp().runs()) {
       return false;
     }
-    tracks.releaseOnly(Set.of());
+    tracks.enableOnly(Set.of());
+    advertisements.close();
     filters.forEach(filter -> filter.ensure(Map.of()));
     return true;
   }

@@ -11,10 +11,12 @@ import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.runtime.AgentClock;
 import dev.mainstay.operator.agent.runtime.Changes;
 import dev.mainstay.operator.agent.runtime.Workers;
+import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.watchdog.NotifyFifoReader;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** The process of a pool's agent. Whatever fails is tried again. */
@@ -41,13 +44,16 @@ public final class PoolProcess {
 
   private final AgentClock clock = new AgentClock();
   private final Workers workers = new Workers(clock, this::log);
-  private final PoolPages pages = new PoolPages(clock::millis);
+  private final ConfigVersions versions = new ConfigVersions();
+  private final PoolPages pages =
+      new PoolPages(clock::millis, hash -> versions.stored(hash, clock.millis()));
   private final ProblemLog failures = new ProblemLog(this::log);
   private final CountDownLatch ended = new CountDownLatch(1);
   private final PoolHost host;
   private final Path tokens;
   private final Changes changes;
   private final ProxyWatch proxy;
+  private final ProxyHealth health;
   private final SourceWatch sources;
   private final PoolAgent agent;
 
@@ -70,13 +76,30 @@ public final class PoolProcess {
     tokens = root.resolve("etc/mainstay/token/accepted");
     changes = new Changes(PoolAgent.offered(root));
     var connections = new ConnectionPool(() -> clock.millis() * 1_000_000);
+    ProxyWatch.Client client =
+        (server, path) -> connections.answer(server, path, "", PROXY_PATIENCE);
+    health = new ProxyHealth(host, root, client);
     proxy =
         new ProxyWatch(
             IpAddress.parseAll(List.of(env.getOrDefault("HOST_IPS", "").split(",", -1))),
-            (server, path) -> connections.answer(server, path, "", PROXY_PATIENCE),
+            client,
             clock);
     sources = new SourceWatch(host, this::wakeIfChanged);
-    agent = new PoolAgent(host, root, new LinuxArp(), proxy, sources::observe);
+    PeerPages peerPages =
+        PeerPages.overHttp(host.slot().statusPort(), PeerReport.PATH, clock::millis);
+    var peers =
+        new PeerWatch(
+            (source, peer) -> peerPages.fetch(source, peer, HostFiles.acceptedTokens(tokens)),
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("peers").factory()),
+            changes::tell);
+    agent =
+        new PoolAgent(
+            host,
+            root,
+            new LinuxArp(),
+            proxy,
+            new Handovers(health, versions, peers),
+            sources::observe);
   }
 
   /** Returns when the process was told to end. */
@@ -100,7 +123,7 @@ public final class PoolProcess {
     workers.roundBegins();
     try {
       boolean knewOfNewPorts = proxy.hasNewPorts();
-      pages.show(agent.round().text(), HostFiles.acceptedTokens(tokens));
+      pages.show(agent.round().text(), agent.forPeers(), HostFiles.acceptedTokens(tokens));
       if (!knewOfNewPorts && proxy.hasNewPorts()) {
         newPorts.tell();
       }
@@ -152,10 +175,14 @@ public final class PoolProcess {
     long due = 0;
     while (true) {
       boolean all = clock.millis() >= due;
+      if (all && health.ask()) {
+        changes.tell();
+      }
       if (proxy.ask(all)) {
         changes.tell();
       }
       if (all) {
+
         due = clock.millis() + clock.untilNextRound();
       }
       var _ = newPorts.await(proxy.hasNewPorts() ? NEW_PORT_MILLIS : due - clock.millis());

@@ -7,6 +7,7 @@ import dev.mainstay.operator.protocol.pool.ServicePort;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Keeps the {@link FilterTable} of one family in the kernel. */
 final class PortFilter {
@@ -27,6 +28,11 @@ final class PortFilter {
 
   boolean covers(IpAddress address) {
     return installed.containsKey(address);
+  }
+
+  /** Whether nftables has refused to change the ports of an address. */
+  boolean isOutdated(IpAddress address) {
+    return covers(address) && !Objects.equals(installed.get(address), tried.get(address));
   }
 
   /** Empty text if there is none. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Asks kube-proxy's health ports. It has a thread of its own, because kube-proxy may hang. */
+/** Asks the health ports of Services. It has a thread of its own, because kube-proxy may hang. */
 final class ProxyWatch {
   /** kube-proxy opens the port of a new Service a moment after the agent has heard of it. */
   private static final int NEW_MILLIS = 5000;
@@ -80,14 +80,7 @@ final class ProxyWatch {
   }
 
   private Optional<Boolean> isGood(Port port) {
-    if (port.number() == Fitness.PROXY_PORT) {
-      // No answer is a good one, because the cluster may have no kube-proxy. Its socket on [::]
-      // takes IPv4 too.
-      Optional<Answer> answer = client.ask(Node.LOOPBACK.socket(port.number()), "/livez");
-      return answer
-          .map(a -> Fitness.isHealthy(port.family(), a.status(), a.body()))
-          .or(() -> Optional.of(true));
-    }
+
     // In its other modes, kube-proxy listens on all addresses.
     IpAddress host =
         hostIps.stream()

@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files that keep keepalived's instances passive: 0 is FAULT, and 1 releases the address.
- * keepalived takes a file for 0 if it is missing, empty or cannot be read.
+ * The files that keep keepalived's instances passive: 0 is FAULT, and 1 enables one. keepalived
+ * takes a file for 0 if it is missing, empty or cannot be read.
  */
 final class TrackFiles {
   private static final String PREFIX = "released-";
-  private static final String RELEASED = "1\n";
+  private static final String ENABLED = "1\n";
   private static final String PASSIVE = "0\n";
 
   private final PoolHost host;
-  private final Set<IpAddress> released = new HashSet<>();
+  private final Set<IpAddress> enabled = new HashSet<>();
 
   /** Goes on from the files of an earlier agent. */
   TrackFiles(PoolHost host) throws IOException {
     this.host = host;
     for (IpAddress address : withFile()) {
-      if (RELEASED.equals(RunFolder.read(file(address)))) {
-        released.add(address);
+      if (ENABLED.equals(RunFolder.read(file(address)))) {
+        enabled.add(address);
       }
     }
   }
@@ -41,13 +41,13 @@ final class TrackFiles {
     return IpAddress.parseAll(names);
   }
 
-  Set<IpAddress> released() {
-    return Collections.unmodifiableSet(released);
+  Set<IpAddress> enabled() {
+    return Collections.unmodifiableSet(enabled);
   }
 
-  /** Creates the file early, so that a release needs no room. */
+  /** Creates the file early, so that enabling it needs no room. */
   void create(IpAddress address) throws IOException {
-    if (!released.contains(address)) {
+    if (!enabled.contains(address)) {
       RunFolder.overwrite(file(address), PASSIVE);
     }
   }
@@ -55,26 +55,26 @@ final class TrackFiles {
   /** Deletes the files of other passive addresses. Those of a large range would fill the folder. */
   void keepOnly(List<IpAddress> addresses) throws IOException {
     for (IpAddress address : withFile()) {
-      if (!addresses.contains(address) && !released.contains(address)) {
+      if (!addresses.contains(address) && !enabled.contains(address)) {
         host.files().forgetState(address);
         Files.deleteIfExists(file(address));
       }
     }
   }
 
-  /** Releases these addresses, and makes all others passive. */
-  void releaseOnly(Set<IpAddress> addresses) {
-    if (addresses.equals(released)) {
+  /** Enables the instances of these addresses, and makes all others passive. */
+  void enableOnly(Set<IpAddress> addresses) {
+    if (addresses.equals(enabled)) {
       return;
     }
-    for (IpAddress address : List.copyOf(released)) {
+    for (IpAddress address : List.copyOf(enabled)) {
       if (!addresses.contains(address) && write(address, PASSIVE)) {
-        released.remove(address);
+        enabled.remove(address);
       }
     }
     for (IpAddress address : addresses) {
-      if (!released.contains(address) && write(address, RELEASED)) {
-        released.add(address);
+      if (!enabled.contains(address) && write(address, ENABLED)) {
+        enabled.add(address);
       }
     }
   }

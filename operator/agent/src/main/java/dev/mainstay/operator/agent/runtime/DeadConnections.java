@@ -57,7 +57,8 @@ final class DeadConnections {
   DeadConnections(Machine machine, HeldAddresses held, SourceWatch sources, int pagePort) {
     this.machine = machine;
     own = new OwnClients(machine, tcp, held);
-    PeerPages peers = PeerPages.overHttp(machine.slot().statusPort(), machine.time()::millis);
+    PeerPages peers =
+        PeerPages.overHttp(machine.slot().statusPort(), "/clients", machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
     var loadBalancers = new Haproxies(machine);
     var network = new LocalNetwork();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Fetches the page {@code /clients} of another node. Tests have a fake. */
+/** Fetches one page of the agent on another node. Tests have a fake. */
 public interface PeerPages {
   Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -23,7 +23,7 @@ public interface PeerPages {
   Optional<String> fetch(IpAddress source, IpAddress peer, List<String> digests);
 
   /** {@code millis}: a clock that never jumps. */
-  static PeerPages overHttp(int port, LongSupplier millis) {
+  static PeerPages overHttp(int port, String path, LongSupplier millis) {
     Map<IpAddress, ConnectionPool> bySource = new ConcurrentHashMap<>();
     return (source, peer, digests) ->
         bySource
@@ -31,7 +31,7 @@ public interface PeerPages {
                 source, own -> new ConnectionPool(() -> millis.getAsLong() * 1_000_000, own))
             .page(
                 peer.socket(port),
-                "/clients",
+                path,
                 "Authorization: Node " + String.join(" ", digests) + "\r\n",
                 TIMEOUT);
   }

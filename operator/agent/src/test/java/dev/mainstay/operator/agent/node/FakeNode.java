@@ -54,6 +54,9 @@ public final class FakeNode implements Node, Time {
 
   public String stamp = "";
 
+  /** The chains of nftables that have rules, each after the name of its table. */
+  public final Set<String> chains = new TreeSet<>();
+
   public final Map<String, Integer> rulesByTable = new HashMap<>();
 
   /** Hardware address of each interface; null for none. */
@@ -157,6 +160,11 @@ public final class FakeNode implements Node, Time {
   @Override
   public int nftRules(String table) {
     return rulesByTable.getOrDefault(table, rules);
+  }
+
+  @Override
+  public boolean hasNftRules(Family family, String table, String chain) {
+    return chains.contains(table + " " + chain);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The node "a" of a pool with its agent, a network that answers ARP, and a kube-proxy. */
+/** A node of a pool with its agent, a network that answers ARP, and a kube-proxy. */
 final class PoolNode implements Arp {
   static final IpAddress ADDRESS = IpAddress.of("192.0.2.200");
   static final IpAddress PEER = IpAddress.of("192.0.2.12");
@@ -39,6 +40,15 @@ final class PoolNode implements Arp {
   /** kube-proxy's answers by port. */
   final Map<Integer, Answer> proxyAnswers = new HashMap<>();
 
+  /** The pages of the other agents. */
+  PeerWatch.Client peers = (_, _) -> Optional.empty();
+
+  /** Whether something has asked for a round since the last one. */
+  boolean woken;
+
+  final String name;
+  final ConfigVersions versions = new ConfigVersions();
+
   /** Whether the socket for neighbour discovery fails. */
   boolean ipv6Fails;
 
@@ -46,12 +56,19 @@ final class PoolNode implements Arp {
   private final Path root;
   private final Path run;
   private ProxyWatch proxy;
+  private ProxyHealth health;
   PoolAgent agent;
 
   PoolNode(Path root) throws IOException {
+    this(root, "a");
+  }
+
+  PoolNode(Path root, String name) throws IOException {
+    this.name = name;
     this.root = root;
     this.run = root.resolve("run/mainstay");
     node.mac = OWN_MAC;
+    node.outputs.put("nft list", "packets 1");
     node.rules = FilterTable.RULES;
     node.rulesByTable.put("mainstay_pool_0_ipv6", 0);
     Files.createDirectories(PoolAgent.offered(root));
@@ -67,11 +84,23 @@ final class PoolNode implements Arp {
   }
 
   void startAgent() throws IOException {
-    var host = new PoolHost("a", new PoolSlot(0), node, new RunFolder(run), node, node.log::add);
-    proxy =
-        new ProxyWatch(
-            List.of(), (to, _) -> Optional.ofNullable(proxyAnswers.get(to.getPort())), node);
-    agent = new PoolAgent(host, root, this, proxy, _ -> {});
+    var host = new PoolHost(name, new PoolSlot(0), node, new RunFolder(run), node, node.log::add);
+    proxy = new ProxyWatch(List.of(), this::askProxy, node);
+    health = new ProxyHealth(host, root, this::askProxy);
+    var watch =
+        new PeerWatch((from, to) -> peers.fetch(from, to), Runnable::run, () -> woken = true);
+    agent = new PoolAgent(host, root, this, proxy, new Handovers(health, versions, watch), _ -> {});
+  }
+
+  private Optional<Answer> askProxy(InetSocketAddress to, String path) {
+    return path.equals("/livez")
+        ? Optional.of(new Answer(200, ""))
+        : Optional.ofNullable(proxyAnswers.get(to.getPort()));
+  }
+
+  void askProxy() {
+    woken |= health.ask();
+    woken |= proxy.ask(true);
   }
 
   /** As the entrypoint does. */
@@ -99,11 +128,26 @@ final class PoolNode implements Arp {
     PoolReport report = null;
     for (int passed = 0; passed < millis; passed += 50) {
       node.sleep(50);
-      Files.writeString(run.resolve("json/keepalived.json"), "[]");
-      report = agent.round();
-      var _ = proxy.ask(true);
+      report = round();
+      askProxy();
     }
     return report;
+  }
+
+  PoolReport round() throws IOException {
+    woken = false;
+    Path answer = run.resolve("json/keepalived.json");
+    if (!Files.exists(answer) || Files.size(answer) == 0) {
+      Files.writeString(answer, "[]");
+    }
+    return agent.round();
+  }
+
+  /** Writes a file below /proc. */
+  void proc(String file, String text) throws IOException {
+    Path path = root.resolve("proc").resolve(file);
+    Files.createDirectories(path.getParent());
+    Files.writeString(path, text);
   }
 
   boolean isReleased() throws IOException {

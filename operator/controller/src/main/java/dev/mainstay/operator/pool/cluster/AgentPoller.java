@@ -2,7 +2,9 @@ package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.pool.cluster.Agents.Agent;
 import dev.mainstay.operator.pool.plan.PoolNodes;
+import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.pool.PoolReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ public final class AgentPoller {
 
   private final Agents agents;
   private final Map<Agent, Sight> sights = new ConcurrentHashMap<>();
+  private volatile Map<Agent, String> hashes = Map.of();
 
   private record Sight(Optional<PoolReport> report, int misses) {}
 
@@ -31,8 +34,9 @@ public final class AgentPoller {
   public List<PoolNodes> watch(List<PoolNodes> pools) {
     List<Agent> wanted = pools.stream().flatMap(AgentPoller::agents).toList();
     sights.keySet().retainAll(wanted);
+    hashes = hashes(pools);
     List<Agent> added = wanted.stream().filter(agent -> !sights.containsKey(agent)).toList();
-    Map<Agent, PoolReport> first = agents.ask(added);
+    Map<Agent, PoolReport> first = agents.ask(added, hashes);
     added.forEach(agent -> sights.put(agent, new Sight(Optional.ofNullable(first.get(agent)), 0)));
     return pools.stream()
         .map(
@@ -48,7 +52,7 @@ public final class AgentPoller {
   /** Returns whether a report has changed. */
   public boolean poll() {
     Map<Agent, Sight> before = Map.copyOf(sights);
-    Map<Agent, PoolReport> answers = agents.ask(before.keySet());
+    Map<Agent, PoolReport> answers = agents.ask(before.keySet(), hashes);
     boolean changed = false;
     for (var entry : before.entrySet()) {
       Sight old = entry.getValue();
@@ -61,6 +65,18 @@ public final class AgentPoller {
       changed |= !next.report().equals(old.report());
     }
     return changed;
+  }
+
+  private static Map<Agent, String> hashes(List<PoolNodes> pools) {
+    Map<Agent, String> hashes = new HashMap<>();
+    for (PoolNodes nodes : pools) {
+      nodes
+          .pool()
+          .config()
+          .map(config -> ConfigHash.of(config.text()))
+          .ifPresent(hash -> agents(nodes).forEach(agent -> hashes.put(agent, hash)));
+    }
+    return hashes;
   }
 
   private static Stream<Agent> agents(PoolNodes pool) {

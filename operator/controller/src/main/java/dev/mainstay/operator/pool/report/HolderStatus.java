@@ -7,6 +7,7 @@ import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
@@ -59,6 +60,7 @@ public record HolderStatus(
     List<String> holders = in(State.HOLDS, nodes, address);
     List<String> backups = in(State.BACKUP, nodes, address);
     List<String> withoutPod = in(State.NO_POD, nodes, address);
+    Optional<String> fault = fault(nodes, address);
     Line line;
     if (holders.isEmpty()) {
       line = nobody(nodes, address, withoutPod);
@@ -70,6 +72,13 @@ public record HolderStatus(
               "The nodes %s all have %s, so they do not hear each other. Allow VRRP (protocol 112)"
                       .formatted(String.join(", ", holders), address)
                   + " between them. Or, if another program has left it on a node, remove it there.");
+    } else if (fault.isPresent()) {
+      line =
+          new Line(
+              Truth.FALSE,
+              PoolReason.HOLDER_IMPAIRED,
+              "Node %s has %s, but %s. The address moves when a better node answers on the pool's port."
+                  .formatted(holders.getFirst(), address, fault.get()));
     } else if (backups.isEmpty()) {
       line =
           new Line(
@@ -85,6 +94,14 @@ public record HolderStatus(
       line = held(address, holders.getFirst());
     }
     return new HolderStatus(address, holders, backups, line, false);
+  }
+
+  private static Optional<String> fault(PoolNodes nodes, IpAddress address) {
+    return nodes.reports().values().stream()
+        .flatMap(report -> report.address(address).stream())
+        .filter(entry -> entry.state() == State.HOLDS && !entry.detail().isEmpty())
+        .map(PoolReport.Address::detail)
+        .findFirst();
   }
 
   private static Line nobody(PoolNodes nodes, IpAddress address, List<String> withoutPod) {

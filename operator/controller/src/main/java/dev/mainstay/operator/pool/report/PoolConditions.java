@@ -23,23 +23,27 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
         state.offer().problem().filter(_ -> !state.pool().deleted()).or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
     Line available = available();
-    Optional<Problem> split =
-        state.holdings().stream()
-            .map(HolderStatus::line)
-            .filter(line -> line.reason() == PoolReason.SEVERAL_HOLDERS)
-            .findFirst()
-            .map(line -> problem(PoolReason.SEVERAL_HOLDERS, line.message()));
+    Optional<Problem> badlyHeld =
+        held(PoolReason.SEVERAL_HOLDERS).or(() -> held(PoolReason.HOLDER_IMPAIRED));
     String counts = "Addresses in use: %d. Free: %d.".formatted(state.users().size(), state.free());
     conditions
         .put(ConditionType.STALLED, line(stalled, Truth.TRUE, Truth.FALSE, ""))
         .put(ConditionType.RECONCILING, line(waiting, Truth.TRUE, Truth.FALSE, ""))
         .put(
             ConditionType.READY,
-            line(stalled.or(() -> waiting).or(() -> split), Truth.FALSE, Truth.TRUE, counts))
+            line(stalled.or(() -> waiting).or(() -> badlyHeld), Truth.FALSE, Truth.TRUE, counts))
         .put(ConditionType.AVAILABLE, available)
         .put(
             ConditionType.FAULT_TOLERANT,
             available.truth() == Truth.TRUE ? faultTolerant() : available);
+  }
+
+  private Optional<Problem> held(PoolReason reason) {
+    return state.holdings().stream()
+        .map(HolderStatus::line)
+        .filter(line -> line.reason() == reason)
+        .findFirst()
+        .map(line -> problem(reason, line.message()));
   }
 
   private static Line line(Optional<Problem> problem, Truth with, Truth without, String fine) {

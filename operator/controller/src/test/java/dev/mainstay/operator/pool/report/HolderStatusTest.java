@@ -103,6 +103,23 @@ class HolderStatusTest {
     assertThat(held().getMessage()).isEqualTo("Node n1 has 192.0.2.100.");
   }
 
+  @Test
+  void impairedHolderIsReportedAlsoIfItsNodeIsNotReady() {
+    // Given
+    sim.around.node(1, true, false);
+    sim.around.holderFault = "its rules are missing";
+
+    // When
+    sim.settleAndWait();
+
+    // Then
+    assertThat(held().getMessage())
+        .startsWith("Node n1 has 192.0.2.200, but its rules are missing.");
+    assertThat(sim.status("lan").conditions())
+        .map(c -> c.type() + " " + c.status() + " " + c.reason())
+        .contains("Ready False HolderImpaired", "Available False HolderImpaired");
+  }
+
   /** Null: the node does not answer. */
   private void report(State... states) {
     for (int i = 0; i < states.length; i++) {

@@ -27,6 +27,9 @@ public record PoolReport(
     boolean ipvs,
     List<Nic> interfaces,
     List<Address> addresses) {
+  /** The operator adds this query to its requests, with the hash of the stored configuration. */
+  public static final String CONFIG_QUERY = "config=";
+
   private static final String FIRST_LINE = "mainstay-pool-report 1";
 
   public PoolReport {
@@ -46,7 +49,10 @@ public record PoolReport(
     }
   }
 
-  /** {@code detail}: for {@link State#FOREIGN} the machine's hardware address, otherwise empty. */
+  /**
+   * {@code detail}: for {@link State#FOREIGN} the machine's hardware address. For {@link
+   * State#HOLDS} why the node serves it badly, with the remedy. Otherwise empty.
+   */
   public record Address(IpAddress address, State state, String detail) {}
 
   /** What a node does for an address. */
@@ -57,7 +63,7 @@ public record PoolReport(
     BACKUP,
     /** Its Service has the policy Local, and no ready pod here. */
     NO_POD,
-    /** kube-proxy says that it does not work. */
+    /** kube-proxy says that it does not work, or its rules are missing. */
     PROXY_UNHEALTHY,
     /** A machine that is no node of the pool answers for it. */
     FOREIGN,

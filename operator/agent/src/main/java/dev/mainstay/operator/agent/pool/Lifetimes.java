@@ -1,0 +1,40 @@
+package dev.mainstay.operator.agent.pool;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/**
+ * Writes the list from which mainstay-renew gives the addresses their lifetimes. That program runs
+ * beside keepalived, so the addresses outlast the agent, but not the pod.
+ */
+final class Lifetimes {
+  /** As for an endpoint. It is renewed every five seconds. */
+  private static final long SECONDS = 12;
+
+  private static final long FOREVER = 0xffffffffL;
+
+  private Lifetimes() {}
+
+  /** Returns false if it has to be tried again. */
+  static boolean write(PoolHost host, List<AssignedAddress> duties) {
+    var text = new StringBuilder();
+    for (AssignedAddress duty : duties) {
+      if (duty.isOffered()) {
+        text.append("# mainstay lifetime seconds=").append(duty.hasSuccessor() ? SECONDS : FOREVER);
+        text.append("\n# mainstay instance address=").append(duty.address().hostPrefix());
+        text.append(" interface=").append(duty.seat().nic()).append('\n');
+      }
+    }
+    try {
+      Path whole = Files.writeString(host.files().folder().resolve("lifetimes.new"), text);
+      Files.move(whole, whole.resolveSibling("lifetimes"), StandardCopyOption.ATOMIC_MOVE);
+      return true;
+    } catch (IOException e) {
+      host.log("the lifetimes of the addresses cannot be written: " + e);
+      return false;
+    }
+  }
+}

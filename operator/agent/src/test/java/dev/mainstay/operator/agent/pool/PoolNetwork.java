@@ -1,0 +1,165 @@
+package dev.mainstay.operator.agent.pool;
+
+import static dev.mainstay.operator.agent.pool.PoolNode.ADDRESS;
+
+import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.NodeStates;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
+import dev.mainstay.operator.protocol.pool.PoolReport;
+import dev.mainstay.operator.protocol.pool.PoolSlot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The agents of the nodes a, b and c with one address, which prefers them in this order. Their
+ * rounds come when those of the real process do. VRRP is a model without delays.
+ */
+final class PoolNetwork {
+  static final Answer HEALTHY = new Answer(200, "{\"nodeEligible\":true}");
+  static final List<String> RULES = List.of("nat PREROUTING", "nat KUBE-SERVICES");
+  static final List<String> NAMES = List.of("a", "b", "c");
+
+  private static final int STEP_MILLIS = 100;
+
+  /** Nodes without power. */
+  final Set<String> off = new HashSet<>();
+
+  /** Nodes that drop incoming VRRP. */
+  final Set<String> deaf = new HashSet<>();
+
+  /** Nodes whose kubelet delivers no configuration. */
+  final Set<String> withoutKubelet = new HashSet<>();
+
+  final Set<String> cordoned = new TreeSet<>();
+  final Set<String> networkUnavailable = new TreeSet<>();
+  final Set<String> serving = new TreeSet<>();
+  final Set<String> holders = new TreeSet<>();
+
+  /** Each node that has taken the address, in order. */
+  final List<String> history = new ArrayList<>();
+
+  final Map<String, PoolReport> reports = new HashMap<>();
+  Use use = PoolNode.use();
+  boolean operatorRuns = true;
+  boolean portOpen = true;
+  int requests;
+
+  private final Map<String, PoolNode> nodes = new TreeMap<>();
+  private final List<Seat> seats = new ArrayList<>();
+  private final Map<String, Boolean> enabled = new HashMap<>();
+  private int millis;
+
+  PoolNetwork(Path root) throws IOException {
+    for (String name : NAMES) {
+      var one = new PoolNode(root.resolve(name), name);
+      var seat = new Seat(name, "eth0", IpAddress.of("192.0.2.2" + seats.size()));
+      one.node.add(seat.source() + "/24", "eth0");
+      one.node.chains.addAll(RULES);
+      one.proxyAnswers.put(10256, HEALTHY);
+      one.peers = (_, to) -> page(to);
+      seats.add(seat);
+      nodes.put(name, one);
+    }
+  }
+
+  PoolNode node(String name) {
+    return nodes.get(name);
+  }
+
+  void start() throws IOException {
+    for (PoolNode one : nodes.values()) {
+      seats.forEach(seat -> one.node.neighbours.put(seat.source(), List.of(seat.node())));
+      one.offer(config());
+      one.run(50);
+      one.startKeepalived();
+    }
+    run(6000);
+  }
+
+  void run(int duration) throws IOException {
+    String text = config();
+    String hash = ConfigHash.of(text);
+    List<PoolNode> living = nodes.values().stream().filter(one -> !off.contains(one.name)).toList();
+    holders.removeAll(off);
+    for (PoolNode one : living) {
+      if (operatorRuns && !withoutKubelet.contains(one.name)) {
+        one.offer(text);
+      }
+    }
+    for (int end = millis + duration; millis < end; millis += STEP_MILLIS) {
+      for (PoolNode one : living) {
+        step(one, hash);
+      }
+      living.forEach(this::vrrp);
+    }
+  }
+
+  private void step(PoolNode one, String hash) throws IOException {
+    boolean second = millis % 1000 == 0;
+    one.node.sleep(STEP_MILLIS);
+    one.node.neighbours.put(ADDRESS, holders.stream().filter(n -> !n.equals(one.name)).toList());
+    one.node.outputs.put("nft list", deaf.contains(one.name) ? "packets 0" : "packets 1");
+    if (second || one.woken || one.agent.hurries()) {
+      reports.put(one.name, one.round());
+      enabled.put(one.name, one.isReleased());
+    }
+    if (second) {
+      one.askProxy();
+      if (operatorRuns) {
+        one.versions.stored(hash, one.node.millis());
+      }
+    }
+  }
+
+  private void vrrp(PoolNode one) {
+    boolean held = holders.contains(one.name);
+    boolean yields =
+        !deaf.contains(one.name)
+            && holders.stream().anyMatch(other -> !held || other.compareTo(one.name) < 0);
+    boolean holds = enabled.getOrDefault(one.name, false) && !yields;
+    if (holds != held) {
+      one.node.run("ip", "addr", holds ? "add" : "del", ADDRESS + "/32", "dev", "eth0");
+      one.woken = true;
+      if (holds) {
+        holders.add(one.name);
+        history.add(one.name);
+      } else {
+        holders.remove(one.name);
+      }
+    }
+  }
+
+  private Optional<String> page(IpAddress of) {
+    requests++;
+    return seats.stream()
+        .filter(seat -> portOpen && seat.source().equals(of) && !off.contains(seat.node()))
+        .map(seat -> node(seat.node()).agent.forPeers().text())
+        .findFirst();
+  }
+
+  private String config() {
+    var states =
+        new NodeStates(
+            List.copyOf(cordoned),
+            List.copyOf(networkUnavailable),
+            Map.of(ADDRESS, List.copyOf(serving)));
+    return new PoolConfig(
+            new PoolSlot(0), 100, NAMES, List.of(new Instance(ADDRESS, 60, seats)), List.of(use))
+        .with(states)
+        .text();
+  }
+}
