@@ -20,6 +20,9 @@ public final class BenchmarksPage {
 
   private static final String FAILOVER = "## Failover";
 
+  /** Its times are copied from the output of end-to-end tests. */
+  private static final String REPAIRS = "## Certificates and repairs";
+
   private BenchmarksPage() {}
 
   /**
@@ -50,6 +53,7 @@ public final class BenchmarksPage {
                     .orElseGet(() -> section(before, ThroughputSection.HEADING)),
                 idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle),
                 section(before, BackupSection.HEADING),
+                section(before, REPAIRS),
                 section(before, ServicesSection.HEADING))
             .filter(section -> !section.isEmpty())
             .toList();

@@ -138,6 +138,10 @@ class BenchmarksPageTest {
         ## HAProxy in the path
 
         An old text.
+
+        ## Certificates and repairs
+
+        From tests.
         """;
 
     // When
@@ -154,6 +158,7 @@ class BenchmarksPageTest {
         .contains(
             "\n\n## Failover\n\nMeasured elsewhere.\n\n## HAProxy in the path\n\nMeasured with")
         .contains("\n\n## Idle\n\n")
+        .endsWith("\n\n## Certificates and repairs\n\nFrom tests.\n")
         .doesNotContain("An old");
     assertThat(
             BenchmarksPage.of(
