@@ -319,9 +319,20 @@ public final class Faults {
     return drop(from, familiesOf(to).map(family -> destination(to, family)).toList());
   }
 
-  /** Drops a random share of all that the node sends, also of VRRP, until {@link #heal}. */
-  public void dropShare(LabNode from, int percent) {
-    drop(from, List.of("numgen random mod 100 < " + percent));
+  /**
+   * Drops a random share of all that the node sends and receives, also of VRRP, until {@link
+   * #heal}. Sending alone would hardly slow TCP, which learns at once of a drop in its own kernel.
+   */
+  public void dropShare(LabNode node, int percent) {
+    String share = "numgen random mod 100 < " + percent;
+    drop(node, List.of(share));
+    nft(
+        node,
+        """
+        add chain netdev %1$s in { type filter hook ingress device eth0 priority 0; policy accept; }
+        add rule netdev %1$s in %2$s drop
+        """
+            .formatted(DROP_TABLE, share));
   }
 
   /** Drops what {@code one} sends on etcd's connections with {@code other}, which stops them. */
