@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The tests of {@link ServiceFaultsE2E} in which a living node cannot serve an address. */
 interface ServiceHolderTests {
   String KUBE_PROXY = "^[^ ]*kube-proxy ";
+  String POOL_POD = "^keepalived|^[^ ]*java .*PoolAgentMain";
 
   ServiceStage stage();
 
@@ -134,8 +135,9 @@ interface ServiceHolderTests {
         () -> onWorker("ip -o address show to " + address).contains("dynamic"));
     signal("^kubelet", "STOP");
     try {
-      // When
-      signal("^keepalived|^[^ ]*java .*PoolAgentMain", "KILL");
+      // When: frozen first, or keepalived's child would hand over at the death of its parent
+      signal(POOL_POD, "STOP");
+      signal(POOL_POD, "KILL");
 
       // Then
       awaitOnly("cp-3", address);
