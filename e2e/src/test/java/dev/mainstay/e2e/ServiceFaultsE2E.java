@@ -266,9 +266,14 @@ class ServiceFaultsE2E implements ServiceWishTests, ServiceHolderTests, BadPoolT
   private void assertDeadPeerSilencesNobody(List<String> addresses, List<LabNode> alive) {
     alive.forEach(node -> cluster.exec(node, "ip", "neighbour", "flush", "all").orThrow("flush"));
     for (LabNode node : alive) {
-      assertThat(cluster.exec(node, "timeout", "4", "ip", "-o", "monitor", "address").stdout())
-          .as("addresses that came or went on " + node.name())
-          .doesNotContain(addresses.stream().map(address -> address + "/").toList());
+      String before = cluster.exec(node, "ip", "-4", "-o", "address").orThrow("ip");
+      String events = cluster.exec(node, "timeout", "4", "ip", "-o", "monitor", "address").stdout();
+      // The renewal of a lifetime is an event too.
+      for (String address : addresses) {
+        assertThat(events.lines().filter(line -> line.contains(address + "/")))
+            .as("addresses that came or went on " + node.name())
+            .allMatch(line -> before.contains(address + "/") && !line.startsWith("Deleted"));
+      }
     }
     List<String> held =
         alive.stream()
