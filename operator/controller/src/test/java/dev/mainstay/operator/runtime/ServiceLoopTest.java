@@ -67,6 +67,25 @@ class ServiceLoopTest {
   }
 
   @Test
+  void foreignSliceWithTheLabelOfTheServiceIsIgnored() {
+    // Given
+    lastApiServerStops();
+    loop.objects()
+        .put(
+            SLICES,
+            """
+            {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
+             "metadata": {"name": "a", "labels": {"kubernetes.io/service-name": "kubernetes"}},
+             "addressType": "IPv4", "endpoints": [], "ports": [{"name": "https", "port": 6444}]}""");
+
+    // When
+    loop.start();
+
+    // Then
+    loop.eventually(this::assertBackendsHaveApiPort);
+  }
+
+  @Test
   void apiServerThatWritesIsReportedAndVirtualIpIsThereBeforeItStops() {
     // Given
     apiServerWrites(apiPort);

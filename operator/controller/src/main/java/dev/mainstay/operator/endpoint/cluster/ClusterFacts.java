@@ -42,7 +42,8 @@ public final class ClusterFacts {
   }
 
   private int apiPort(Optional<KeptPort> kept) {
-    return KeptPort.apiPort(ServiceStore.slices(client).stream().map(Slice::of).toList(), kept)
+    return KeptPort.apiPort(ServiceStore.named(client, Slice.MAIN).orElse(Slice.MISSING), kept)
+        .or(() -> Optional.ofNullable(facts).map(Facts::apiPort))
         .or(this::targetPort)
         .orElseThrow(
             () ->
@@ -51,7 +52,7 @@ public final class ClusterFacts {
                         + " API servers; is an API server registered?"));
   }
 
-  /** The last choice, because the first API server writes it and nobody ever updates it. */
+  /** The last choice, because no API server updates it, and the role edit may change it. */
   private Optional<Integer> targetPort() {
     return Stream.ofNullable(service())
         .flatMap(service -> service.getSpec().getPorts().stream())

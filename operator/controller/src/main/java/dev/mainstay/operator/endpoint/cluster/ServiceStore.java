@@ -22,7 +22,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -49,24 +48,30 @@ public final class ServiceStore {
     this.namespace = namespace;
   }
 
-  /** All slices of the Service. */
-  static List<EndpointSlice> slices(KubernetesClient client) {
+  /**
+   * Selects by name, because anybody who may create a slice can give it the Service's label. It
+   * lists, because the operator does not always have the right to get.
+   */
+  static Optional<Slice> named(KubernetesClient client, String name) {
     return client
         .discovery()
         .v1()
         .endpointSlices()
         .inNamespace(DEFAULT)
         .withLabel(SERVICE_NAME, Slice.MAIN)
+        .withField("metadata.name", name)
         .list()
-        .getItems();
+        .getItems()
+        .stream()
+        .findFirst()
+        .map(Slice::of);
   }
 
   /** Needs only rights that the operator always has. */
   ServiceObjects read(Optional<KeptPort> kept) {
-    List<EndpointSlice> slices = slices(client);
     return new ServiceObjects(
-        named(slices, Slice.MAIN).orElseGet(() -> Slice.missing(family())),
-        named(slices, Slice.BRIDGE).orElse(Slice.MISSING),
+        named(client, Slice.MAIN).orElseGet(() -> Slice.missing(family())),
+        named(client, Slice.BRIDGE).orElse(Slice.MISSING),
         kept);
   }
 
@@ -76,13 +81,6 @@ public final class ServiceStore {
     return service != null && service.getSpec().getIpFamilies().contains("IPv6")
         ? Family.IPV6
         : Family.IPV4;
-  }
-
-  private static Optional<Slice> named(List<EndpointSlice> slices, String name) {
-    return slices.stream()
-        .filter(slice -> slice.getMetadata().getName().equals(name))
-        .findFirst()
-        .map(Slice::of);
   }
 
   /** Where the Endpoints lead. Needs the rights of the chart value kubernetesService.enabled. */

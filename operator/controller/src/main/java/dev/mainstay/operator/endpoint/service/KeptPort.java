@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.service;
 import dev.mainstay.operator.kube.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,13 +53,12 @@ public record KeptPort(String owner, int apiPort, int virtualPort) {
     return port == virtualPort && port != apiPort;
   }
 
-  /** The API servers' port; empty if neither a slice of theirs nor the ConfigMap has it. */
-  public static Optional<Integer> apiPort(Collection<Slice> slices, Optional<KeptPort> kept) {
-    return slices.stream()
+  /** The API servers' port; empty if neither their slice nor the ConfigMap has it. */
+  public static Optional<Integer> apiPort(Slice main, Optional<KeptPort> kept) {
+    return Optional.of(main)
         .filter(slice -> slice.owner() == null && slice.to().port() != 0)
         .map(slice -> slice.to().port())
         .filter(port -> kept.filter(k -> k.isLeftOver(port)).isEmpty())
-        .findFirst()
         .or(() -> kept.map(KeptPort::apiPort));
   }
 }

@@ -73,6 +73,24 @@ class ClusterFactsTest {
     assertThat(ports).containsExactly(6443, 6443, 6445);
   }
 
+  @Test
+  void editedServiceDoesNotReplaceAKnownPortWhileTheSliceIsEmpty() {
+    // Given
+    answers.put(RANGES, "{\"items\":[]}");
+    answers.put(SLICES, "{\"items\":[{\"ports\":[{\"port\":6443}]}]}");
+    answers.put(SERVICE, "{\"spec\":{\"ports\":[{\"targetPort\":6444}]}}");
+    var nanos = new AtomicLong();
+    var facts = new ClusterFacts(client, nanos::get);
+    var _ = facts.now(Optional::empty);
+
+    // When
+    answers.put(SLICES, "{\"items\":[{}]}");
+    nanos.addAndGet(Duration.ofHours(1).toNanos());
+
+    // Then
+    assertThat(facts.now(Optional::empty).apiPort()).isEqualTo(6443);
+  }
+
   private Page answer(HttpExchange request) {
     String body = answers.get(request.getRequestURI().getPath());
     return body == null ? new Page(404, "{\"kind\":\"Status\",\"code\":404}") : new Page(200, body);

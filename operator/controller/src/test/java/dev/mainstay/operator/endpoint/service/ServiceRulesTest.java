@@ -182,22 +182,22 @@ class ServiceRulesTest {
       useHeadersInDisplayName = true,
       textBlock =
           """
-          MAIN,     BRIDGE,   KEPT, PORT
-          servers,  ,         ,     6443
-          one:8443, ,         ,     8443
-          one:8443, ,         main, 6443
-          vip@main, ,         main, 6443
-          empty,    vip@main, main, 6443
-          vip@main, vip@main, ,
-          empty,    ,         ,
+          MAIN,     KEPT, PORT
+          servers,  ,     6443
+          one:8443, ,     8443
+          one:8443, main, 6443
+          vip@main, main, 6443
+          empty,    main, 6443
+          vip@main, ,
+          empty,    ,
           """)
   void portThatMainstayWroteIsNeverTheApiServers(
-      String main, @Nullable String bridge, @Nullable String kept, @Nullable Integer port) {
+      String main, @Nullable String kept, @Nullable Integer port) {
     // Given
-    ServiceObjects is = objects(main, bridge, kept);
+    ServiceObjects is = objects(main, null, kept);
 
     // When
-    Optional<Integer> found = KeptPort.apiPort(List.of(is.bridge(), is.main()), is.kept());
+    Optional<Integer> found = KeptPort.apiPort(is.main(), is.kept());
 
     // Then
     assertThat(found).isEqualTo(Optional.ofNullable(port));
