@@ -52,6 +52,11 @@ kubernetesService:
   # tokens. Only a ControlPlaneEndpoint with kubernetesService: VirtualIP needs it.
   enabled: false
 
+serviceGuard:
+  # Refuses a Service whose externalIPs would take a port of the control plane on a virtual IP, and so
+  # cut the nodes off from the API. See docs/security.md.
+  enabled: false
+
 addressPools:
   # Lets an AddressPool give addresses to Services of type LoadBalancer. The operator may then read all
   # Services and write their status. See docs/services.md.

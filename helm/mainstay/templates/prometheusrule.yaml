@@ -189,7 +189,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: A virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not answer on the port that clients use.
-      description: Mainstay's own port answers, but spec.port does not. Usually a firewall on the holder drops it. The condition Available names the address.
+      description: Mainstay's own port answers, but spec.port does not. Usually a firewall on the holder drops it, or a Service has the address in externalIPs. The condition Available names the address.
       runbook_url: {{ $docs }}/alerts.md#mainstayclientportunreachable
   - alert: MainstayVirtualIPWithoutHolder
     expr: max by (endpoint, address) (mainstay_endpoint_holders) == 0

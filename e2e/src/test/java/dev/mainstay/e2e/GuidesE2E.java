@@ -59,7 +59,7 @@ class GuidesE2E {
     cluster = made.cluster();
     made.create();
     made.join();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
 
     for (int i = 1; i <= ADOPTIONS; i++) {
       // When, then
@@ -83,7 +83,7 @@ class GuidesE2E {
             .images(Mainstay.IMAGES)
             .certificateWithoutVirtualIps()
             .start();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
     var guide = new Guide("existing-cluster.md", cluster);
 
     // When
@@ -105,7 +105,7 @@ class GuidesE2E {
             .images(Stream.concat(Mainstay.IMAGES.stream(), Stream.of(KubeVip.IMAGE)).toList())
             .start();
     KubeVip.install(cluster, cluster.virtualIp(0));
-    mainstay = Mainstay.install(cluster);
+    mainstay = Mainstay.install(cluster, Mainstay.SERVICE_GUARD);
     cluster.controlPlaneNodes().forEach(this::pointKubeletAtVirtualIp);
     var guide = new Guide("from-kube-vip.md", cluster);
     var _ = guide.run(0);

@@ -90,6 +90,41 @@ class SharedAddressE2E {
     }
   }
 
+  /** The chart's service guard is off here. */
+  @Test
+  void serviceWithTheVirtualIpAsExternalIpIsSuspectedAndMended() {
+    // Given
+    var guide = new Guide("troubleshooting.md", cluster);
+    LabNode node = cluster.node("cp-1");
+
+    // When
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: web, namespace: %s}
+        spec: {externalIPs: [%s], selector: {app: web}, ports: [{port: 6443, targetPort: 8080}]}
+        """
+            .formatted(NAMESPACE, mainstay.virtualIp()));
+
+    // Then
+    try {
+      mainstay.awaitEndpoint(
+          "Available names a Service as a possible cause",
+          LONG,
+          e ->
+              Conditions.find(e, "Available")
+                  .filter(c -> c.message().contains("spec.externalIPs"))
+                  .isPresent());
+      assertThat(guide.run(guide.block("Find the Service"), node))
+          .contains(NAMESPACE + "/web", mainstay.virtualIp());
+      var _ = guide.run(guide.block("Remove its external IPs"), node);
+      mainstay.awaitSettled(3, 1, LONG);
+    } finally {
+      services.delete("web");
+    }
+  }
+
   @Test
   void serviceWithPolicyLocalStaysPending() {
     // When

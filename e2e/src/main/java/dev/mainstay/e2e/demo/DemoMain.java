@@ -36,7 +36,10 @@ import java.util.List;
 public final class DemoMain {
   private static final String NAME = "demo";
   private static final String FEATURES =
-      "addressPools.enabled=true,backup.enabled=true," + DrainGuard.RIGHTS;
+      "addressPools.enabled=true,backup.enabled=true,"
+          + DrainGuard.RIGHTS
+          + ","
+          + Mainstay.SERVICE_GUARD;
   private static final Duration CALM_LIMIT = Duration.ofSeconds(10);
   private static final Duration LONG = Duration.ofMinutes(4);
 

@@ -44,6 +44,9 @@ final class ClientPorts {
       }
     }
     if (!closed.isEmpty()) {
+      closed.add(
+          "Another possible cause is a Service that has the virtual IP in spec.externalIPs:"
+              + " docs/troubleshooting.md.");
       return new Line(
           Truth.FALSE, EndpointReason.CLIENT_PORT_UNREACHABLE, String.join(" ", closed));
     }

@@ -32,6 +32,7 @@ class ClientPortsTest {
                   |              |         | false | UNKNOWN   | no result yet
           OPEN    |              |         | false | TRUE      | no other has tried
           REFUSED |              |         | true  | FALSE     | Allow TCP port 6443
+          OPEN    | REFUSED      | REFUSED | true  | FALSE     | a Service that has the virtual IP in spec.externalIPs
           """)
   void replicasOnOtherNodesDecide(
       Result holder, Result second, Result third, boolean was, Truth available, String message) {

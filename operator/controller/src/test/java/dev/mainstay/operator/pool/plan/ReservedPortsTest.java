@@ -7,6 +7,8 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.pool.PoolSurroundings;
 import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +27,21 @@ class ReservedPortsTest {
   @ValueSource(ints = {21, 53, 80, 443, 2382, 8080, 9429, 10260})
   void otherPortsAreFree(int port) {
     assertThat(ReservedPorts.of(endpoint, around.cluster()).has(port)).isFalse();
+  }
+
+  @Test
+  void serviceGuardOfTheChartHasTheSamePorts() {
+    // Given
+    List<List<Integer>> fixed =
+        ReservedPorts.of(endpoint, around.cluster()).spans().stream()
+            .filter(span -> span.first() != 8443) // the endpoint's own
+            .map(span -> List.of(span.first(), span.last()))
+            .toList();
+
+    // Then
+    assertThat(Path.of("../../helm/mainstay/templates/service-guard.yaml"))
+        .content()
+        .contains(fixed.toString());
   }
 
   @Test
