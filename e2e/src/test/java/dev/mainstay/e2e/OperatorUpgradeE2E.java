@@ -125,38 +125,9 @@ class OperatorUpgradeE2E {
     pools.awaitReady("lan", 3);
   }
 
-  @Test
-  @Order(3)
-  void downgradeLeavesALifetimeOnlyIfItIsRenewed() {
-    // Given
-    upgrade();
-    awaitImage(Mainstay.IMAGE);
-    var _ =
-        Waiting.untilSeen(
-            "the address has a lifetime",
-            LONG,
-            Duration.ofSeconds(1),
-            OperatorUpgradeE2E::addresses,
-            lines -> lines.size() == 1 && !lines.getFirst().contains(FOREVER));
-
-    // When
-    rollOut(previous.image(), () -> previous.install(cluster));
-
-    // Then
-    for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {
-      assertThat(addresses())
-          .singleElement()
-          .matches(a -> a.contains(FOREVER) == previous.isFirst());
-      Waiting.sleep(Duration.ofSeconds(1));
-    }
-    // The first agent keeps the newer rules and renews its entry. Later entries do not expire.
-    String entry = mainstay.virtualIp() + " . 6443 " + (previous.isFirst() ? "timeout" : "}");
-    assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
-  }
-
   /** An upgrade may be needed just then. */
   @Test
-  @Order(4)
+  @Order(3)
   void operatorCanBeUpgradedWhileNodeIsDown() {
     // Given
     upgrade();
@@ -182,7 +153,7 @@ class OperatorUpgradeE2E {
 
   /** The backup has Mainstay's own objects too, so the previous version comes back with it. */
   @Test
-  @Order(5)
+  @Order(4)
   void backupOfPreviousVersionIsRestored() {
     // Given
     assumeFalse(previous.isFirst(), previous.commit() + " has no backups");
@@ -194,6 +165,63 @@ class OperatorUpgradeE2E {
     awaitImage(previous.image());
     var _ = service.awaitServed();
     assertThat(addresses()).hasSize(1);
+  }
+
+  @Test
+  @Order(5)
+  void goingBackAsTheManualSaysFailsNoRequest() {
+    // Given
+    upgrade(DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+    awaitImage(Mainstay.IMAGE);
+    patchTopology("{actions: {mode: Repair}, disruption: {guard: true}}");
+    var guard = new DrainGuard(mainstay);
+    guard.awaitIdle();
+    mainstay.awaitEtcd("the status has repairs", LONG, status -> status.has("repairs"));
+    if (!previous.isFirst()) {
+      var _ = service.awaitServed();
+    }
+    var _ =
+        Waiting.untilSeen(
+            "the address has a lifetime",
+            LONG,
+            Duration.ofSeconds(1),
+            OperatorUpgradeE2E::addresses,
+            lines -> lines.size() == 1 && !lines.getFirst().contains(FOREVER));
+
+    // When
+    rollOut(previous.image(), OperatorUpgradeE2E::goBack);
+
+    // Then the previous operator reads the EtcdTopology, and the guards are gone
+    patchTopology("{actions: {mode: Observe}}");
+    long generation = mainstay.topology().getMetadata().getGeneration();
+    mainstay.awaitEtcd(
+        "the edit is observed", LONG, s -> s.path("observedGeneration").asLong() == generation);
+    guard.awaitObjects("nothing is left of the drain guard", List::isEmpty);
+    assertThat(cluster.kubectl("get", "validatingadmissionpolicies").orThrow("get the policies"))
+        .doesNotContain("mainstay-service-guard");
+
+    // Then the address has a lifetime only if that is renewed
+    for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {
+      assertThat(addresses())
+          .singleElement()
+          .matches(a -> a.contains(FOREVER) == previous.isFirst());
+      Waiting.sleep(Duration.ofSeconds(1));
+    }
+    // The first agent keeps the newer rules and renews its entry. Later entries do not expire.
+    String entry = mainstay.virtualIp() + " . 6443 " + (previous.isFirst() ? "timeout" : "}");
+    assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
+  }
+
+  private static void goBack() {
+    var guide = new Guide("install.md", cluster);
+    var _ = guide.run(guide.block("Before you go back"), cluster.liveControlPlaneNode());
+    var _ = previous.install(cluster);
+  }
+
+  private static void patchTopology(String spec) {
+    cluster
+        .kubectl("patch", "etcdtopo/main", "--type=merge", "-p", "spec: " + spec)
+        .orThrow("patch the EtcdTopology");
   }
 
   /** Asserts that no request fails while all pods change to this image. */
