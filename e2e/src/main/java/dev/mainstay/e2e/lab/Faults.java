@@ -95,12 +95,17 @@ public final class Faults {
         .orThrow("stopping etcd on " + node.name());
   }
 
+  /** Ends {@link #stopEtcd}. Does not wait. */
+  public void startEtcd(LabNode node) {
+    move(node, ETCD_AWAY, ETCD);
+  }
+
   /**
    * Ends {@link #stopEtcd} by a restart of the whole node. Starting only the member takes a minute
    * longer until all is ready.
    */
   public void restartWithEtcd(LabNode node) {
-    move(node, ETCD_AWAY, ETCD);
+    startEtcd(node);
     killNode(node);
     startNode(node);
     cluster.awaitReady(node);
