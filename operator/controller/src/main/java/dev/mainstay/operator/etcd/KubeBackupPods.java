@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.operator.kube.Creation;
-import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.MirrorPods;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** {@link BackupPods} in the operator's namespace. */
 public record KubeBackupPods(KubernetesClient client, String namespace) implements BackupPods {
-  private static final String MIRROR = "kubernetes.io/config.mirror";
 
   @Override
   public Optional<Pod> get(String name) {
@@ -36,7 +35,7 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
 
   static Optional<String> imageOfStaticPod(Pod pod, String node) {
     boolean mirror =
-        Labels.annotation(pod, MIRROR) != null
+        MirrorPods.isMirror(pod)
             && node.equals(pod.getSpec().getNodeName())
             && pod.getMetadata().getOwnerReferences().stream()
                 .anyMatch(o -> o.getKind().equals("Node") && o.getName().equals(node));

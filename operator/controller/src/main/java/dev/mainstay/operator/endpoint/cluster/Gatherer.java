@@ -146,7 +146,7 @@ public final class Gatherer {
         .daemonSets
         .list(d -> labelled(d, name))
         .forEach(d -> Component.of(d).ifPresent(c -> daemonSets.put(c, d)));
-    List<Pod> pods = sources.pods.list(p -> labelled(p, name)).toList();
+    List<Pod> pods = sources.pods().filter(p -> labelled(p, name)).toList();
     Map<String, ConfigMap> configMaps = new TreeMap<>();
     sources
         .configMaps

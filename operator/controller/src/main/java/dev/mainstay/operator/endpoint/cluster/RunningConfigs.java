@@ -46,7 +46,7 @@ final class RunningConfigs {
   private static RunningConfig read(String name, Sources sources) {
     return RunningConfig.of(
         sources.daemonSets.list(set -> Gatherer.labelled(set, name)).toList(),
-        sources.pods.list(pod -> Gatherer.labelled(pod, name)).toList(),
+        sources.pods().filter(pod -> Gatherer.labelled(pod, name)).toList(),
         sources.configMaps.list(config -> Gatherer.labelled(config, name)).toList());
   }
 

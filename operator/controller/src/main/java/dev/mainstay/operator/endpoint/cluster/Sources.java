@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.service.KeptPort;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.MirrorPods;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
@@ -42,7 +43,7 @@ public final class Sources {
   final Nodes nodes;
   final InformerEventSource<DaemonSet, ControlPlaneEndpoint> daemonSets;
   final InformerEventSource<ConfigMap, ControlPlaneEndpoint> configMaps;
-  final InformerEventSource<Pod, ControlPlaneEndpoint> pods;
+  private final InformerEventSource<Pod, ControlPlaneEndpoint> pods;
   final IndexerResourceCache<ControlPlaneEndpoint> endpoints;
   private final SimpleInboundEventSource<ControlPlaneEndpoint> observations =
       new SimpleInboundEventSource<>("observations");
@@ -69,9 +70,14 @@ public final class Sources {
     return List.of(nodeChanges, daemonSets, configMaps, pods, observations, resync);
   }
 
+  Stream<Pod> pods() {
+    return pods.list(pod -> !MirrorPods.isMirror(pod));
+  }
+
   /** Node addresses of the operator's replicas. */
   Set<IpAddress> replicaAddresses() {
-    return pods.list(p -> "operator".equals(p.getMetadata().getLabels().get(Labels.COMPONENT)))
+    return pods()
+        .filter(p -> "operator".equals(p.getMetadata().getLabels().get(Labels.COMPONENT)))
         .flatMap(p -> Stream.ofNullable(p.getStatus()))
         .flatMap(status -> hostAddress(status).stream())
         .collect(Collectors.toSet());

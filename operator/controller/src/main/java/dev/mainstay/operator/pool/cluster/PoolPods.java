@@ -1,6 +1,7 @@
 package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.MirrorPods;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;
 import dev.mainstay.operator.pool.dataplane.PodUpdate;
@@ -68,7 +69,16 @@ public final class PoolPods {
             .withLabel(Labels.POOL)
             .list()
             .getItems();
-    pods = client.pods().inNamespace(settings.namespace()).withLabel(Labels.POOL).list().getItems();
+    pods =
+        client
+            .pods()
+            .inNamespace(settings.namespace())
+            .withLabel(Labels.POOL)
+            .list()
+            .getItems()
+            .stream()
+            .filter(pod -> !MirrorPods.isMirror(pod))
+            .toList();
   }
 
   /**
