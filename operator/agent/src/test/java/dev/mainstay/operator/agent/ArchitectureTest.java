@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +69,15 @@ class ArchitectureTest {
                 .or(simpleName("int[]")) // the compiler's table for a switch over an enum
                 .or(nameMatching("java\\.lang\\.(?!Process|Runtime$|System|Thread)\\w+")))
         .because("a test gives them a snapshot and reads the actions that they return")
+        .check(AGENT);
+  }
+
+  @Test
+  void socketsUseNoProxy() {
+    noClasses()
+        .should()
+        .callConstructor(Socket.class)
+        .because("only a socket with Proxy.NO_PROXY ignores the JVM's SOCKS proxy")
         .check(AGENT);
   }
 }

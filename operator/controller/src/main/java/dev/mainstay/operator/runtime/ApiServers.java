@@ -130,9 +130,9 @@ final class ApiServers {
 
   /**
    * Uses HTTP/1.1 with short timeouts. With HTTP/2 a dead connection would stay unnoticed, because
-   * the JDK's client sends no pings.
+   * the JDK's client sends no pings. It uses no proxy, which would be one more thing that can fail.
    */
-  private KubernetesClient client(String url) {
+  KubernetesClient client(String url) {
     Config config =
         new ConfigBuilder(base)
             .withMasterUrl(url)
@@ -142,6 +142,9 @@ final class ApiServers {
             .withRequestRetryBackoffLimit(2)
             .withWatchReconnectInterval(1000)
             .build();
+    // After build(), which reads the variables again. Fabric8 throws on some usual values of them.
+    config.setHttpProxy(null);
+    config.setHttpsProxy(null);
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withKubernetesSerialization(json)
@@ -163,7 +166,7 @@ final class ApiServers {
 
     @Override
     protected HttpClient.Builder createNewHttpClientBuilder() {
-      return HttpClient.newBuilder().executor(threads);
+      return HttpClient.newBuilder().executor(threads).proxy(HttpClient.Builder.NO_PROXY);
     }
   }
 }

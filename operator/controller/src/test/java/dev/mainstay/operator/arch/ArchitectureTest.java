@@ -13,6 +13,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import java.net.Socket;
 import java.time.Clock;
 import java.time.Instant;
 
@@ -144,4 +145,11 @@ class ArchitectureTest {
           .orShould()
           .callMethod(System.class, "getenv")
           .because("a test cannot repeat what reads the clock or the environment");
+
+  @ArchTest
+  static final ArchRule socketsUseNoProxy =
+      noClasses()
+          .should()
+          .callConstructor(Socket.class)
+          .because("only a socket with Proxy.NO_PROXY ignores the JVM's SOCKS proxy");
 }

@@ -9,6 +9,7 @@ import dev.mainstay.operator.training.StandInCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,53 @@ class ApiServersTest {
             connected(
                 folder, "127.0.0.1", List.of(node), excluded == null ? Set.of() : Set.of(excluded)))
         .isEqualTo(Optional.ofNullable(connected));
+  }
+
+  /** Fabric8 reads these properties in the same place as HTTPS_PROXY, ALL_PROXY and NO_PROXY. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # PROPERTY  | PROXY                | EXCEPTIONS
+          https.proxy | http://127.0.0.1:1   | localhost,*.example.com
+          https.proxy | http://127.0.0.1:1   | localhost
+          https.proxy | http://127.0.0.1     | localhost
+          all.proxy   | socks5://127.0.0.1:1 | localhost
+          """)
+  void clientHasNoProxy(String property, String proxy, String exceptions) {
+    // Given
+    Map<String, String> properties =
+        Map.of(
+            property,
+            proxy,
+            "no.proxy",
+            exceptions,
+            Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY,
+            "false",
+            Config.KUBERNETES_AUTH_TRYSERVICEACCOUNT_SYSTEM_PROPERTY,
+            "false");
+    properties.forEach(System::setProperty);
+
+    // When
+    try (KubernetesClient client =
+        new ApiServers(
+                Config.autoConfigure(null),
+                List::of,
+                Set::of,
+                1,
+                Thread::startVirtualThread,
+                new KubeJson())
+            .client("https://127.0.0.1:1/")) {
+      // Then: without any selector, the JDK's client would use the proxy of the JVM
+      assertThat(client.getHttpClient())
+          .extracting("httpClient")
+          .isInstanceOfSatisfying(
+              HttpClient.class,
+              jdk -> assertThat(jdk.proxy()).contains(HttpClient.Builder.NO_PROXY));
+    } finally {
+      properties.keySet().forEach(System::clearProperty);
+    }
   }
 
   private static Optional<String> connected(

@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,7 +24,7 @@ record Questions(LongSupplier millis) {
   /** A complete answer, or empty text. */
   String ask(IpAddress host, int port, String path, Duration patience) {
     int each = Math.toIntExact(patience.toMillis());
-    try (var socket = new Socket()) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
       socket.setSoTimeout(each);
       socket.connect(host.socket(port), each);
       socket
@@ -56,7 +57,7 @@ record Questions(LongSupplier millis) {
   }
 
   static boolean connects(IpAddress host, int port, int millis) {
-    try (var socket = new Socket()) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(host.socket(port), millis);
       return true;
     } catch (IOException e) {

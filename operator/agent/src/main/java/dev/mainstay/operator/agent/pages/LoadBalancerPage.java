@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.pages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -19,7 +20,7 @@ public record LoadBalancerPage(int port) implements Supplier<Page> {
 
   @Override
   public Page get() {
-    try (var socket = new Socket()) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
       socket.setSoTimeout(ANSWER_MILLIS);
       socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
       socket

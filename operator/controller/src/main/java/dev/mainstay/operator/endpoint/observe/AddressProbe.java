@@ -4,6 +4,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.net.NetworkInterface;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -117,7 +118,7 @@ public final class AddressProbe {
   }
 
   private static void connect(IpAddress address, int port) throws IOException {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(address.socket(port), (int) TIMEOUT.toMillis());
     }
   }

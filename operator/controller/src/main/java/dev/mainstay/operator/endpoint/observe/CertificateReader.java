@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
@@ -75,7 +76,7 @@ final class CertificateReader {
   private static Optional<Seen> read(IpAddress address, int port) {
     // A new context, because a resumed session would give the certificate of the first handshake.
     SSLContext tls = acceptingAll();
-    try (Socket plain = new Socket()) {
+    try (Socket plain = new Socket(Proxy.NO_PROXY)) {
       plain.connect(address.socket(port), (int) TIMEOUT.toMillis());
       plain.setSoTimeout((int) TIMEOUT.toMillis());
       try (SSLSocket socket =

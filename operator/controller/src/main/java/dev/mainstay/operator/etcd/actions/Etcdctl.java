@@ -43,7 +43,7 @@ final class Etcdctl {
     return switch (targets.layout()) {
       case KUBEADM -> inPod(targets, member, Shell.KUBEADM_TLS);
       case RKE2 -> inPod(targets, member, RKE2_TLS);
-      case K3S -> url.map(u -> at(List.of(u), K3S_TLS));
+      case K3S -> url.map(u -> Shell.DIRECT + at(List.of(u), K3S_TLS));
       case OTHER -> Optional.empty();
     };
   }
@@ -53,14 +53,14 @@ final class Etcdctl {
     return switch (targets.layout()) {
       case KUBEADM -> Optional.of(ON_KUBEADM_NODE + local(targets, member, Shell.KUBEADM_TLS));
       case RKE2 -> Optional.of(inContainer(RKE2_CRICTL) + local(targets, member, RKE2_TLS));
-      case K3S -> Optional.of(local(targets, member, K3S_TLS));
+      case K3S -> Optional.of(Shell.DIRECT + local(targets, member, K3S_TLS));
       case OTHER -> Optional.empty();
     };
   }
 
   /** Reaches any one of these members. It needs the files of the Secret in the current folder. */
   static String external(List<String> urls) {
-    return at(urls, Shell.SECRET_TLS);
+    return Shell.DIRECT + at(urls, Shell.SECRET_TLS);
   }
 
   /** A member on a node that is not selected, such as an external one, has no such pod. */

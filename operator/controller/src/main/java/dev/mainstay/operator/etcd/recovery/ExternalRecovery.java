@@ -14,7 +14,8 @@ final class ExternalRecovery {
 
   static List<Step> steps(Peer survivor, List<Peer> others) {
     String etcdctl =
-        "etcdctl"
+        Shell.DIRECT
+            + "etcdctl"
             + Shell.clientUrl(survivor.member())
                 .map(u -> " --endpoints=" + Shell.word(u))
                 .orElse("")

@@ -83,7 +83,7 @@ final class RecoveryPlanner {
                 + " quorum back, or %s voters take part in the new one. While etcd has a quorum,"
                 + " follow only the steps that bring members back.")
             .formatted(voters),
-        "curl -s 127.0.0.1:" + pagePort + " >mainstay-plan.txt");
+        "curl -s --noproxy '*' 127.0.0.1:" + pagePort + " >mainstay-plan.txt");
   }
 
   /** A plan that is carried out although the others have a quorum would create a second cluster. */
@@ -93,7 +93,7 @@ final class RecoveryPlanner {
             + " and a cluster made out of it would be a second one. Go on only if the pages of all "
             + (targets.stacked() ? "other " : "")
             + "control-plane nodes say the same, and each one whose page cannot be read is shown to"
-            + " be switched off. On each: curl -s 127.0.0.1:"
+            + " be switched off. On each: curl -s --noproxy '*' 127.0.0.1:"
             + pagePort);
   }
 

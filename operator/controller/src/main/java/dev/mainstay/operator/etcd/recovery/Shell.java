@@ -17,6 +17,9 @@ public final class Shell {
   /** The keys of the Secret as files in the current folder. */
   public static final String SECRET_TLS = " --cacert=ca.crt --cert=tls.crt --key=tls.key";
 
+  /** Stands before an etcdctl that a person's shell starts. It would obey that shell's proxy. */
+  public static final String DIRECT = "NO_PROXY='*' ";
+
   /** The folder for a script {@code restore} that was fetched from the status page. */
   static final String FETCHED = "/etc/kubernetes/mainstay";
 

@@ -291,7 +291,7 @@ class ActionPlannerTest {
     // When, Then
     assertThat(only(cluster.minutes(20)).command())
         .isEqualTo(
-            "etcdctl --endpoints=https://192.0.2.12:2379 --cacert=ca.crt --cert=tls.crt"
+            "NO_PROXY='*' etcdctl --endpoints=https://192.0.2.12:2379 --cacert=ca.crt --cert=tls.crt"
                 + " --key=tls.key defrag --command-timeout=3m");
   }
 
@@ -299,7 +299,7 @@ class ActionPlannerTest {
   @CsvSource({
     "KUBEADM, kubectl -n kube-system exec etcd-cp-2 -- etcdctl, /etc/kubernetes/pki/etcd/healthcheck-client.key",
     "RKE2,    kubectl -n kube-system exec etcd-cp-2 -- etcdctl, /var/lib/rancher/rke2/server/tls/etcd/server-client.key",
-    "K3S,     etcdctl --endpoints=https://192.0.2.12:2379,      /var/lib/rancher/k3s/server/tls/etcd/client.key"
+    "K3S,     NO_PROXY='*' etcdctl --endpoints=https://192.0.2.12:2379, /var/lib/rancher/k3s/server/tls/etcd/client.key"
   })
   void commandFitsLayout(Layout layout, String start, String key) {
     // Given

@@ -122,7 +122,7 @@ class SpacePlannerTest {
   @CsvSource({
     "KUBEADM, as root,        e() { $(if command -v crictl,           /etc/kubernetes/pki/etcd/ca.crt",
     "RKE2,    as root,        e() { /var/lib/rancher/rke2/bin/crictl, rke2/server/tls/etcd/server-client.crt",
-    "K3S,     has no etcdctl, e() { etcdctl,                         k3s/server/tls/etcd/client.crt"
+    "K3S,     has no etcdctl, e() { NO_PROXY='*' etcdctl,             k3s/server/tls/etcd/client.crt"
   })
   void commandsFitLayout(Layout layout, String preparation, String start, String file) {
     // Given
