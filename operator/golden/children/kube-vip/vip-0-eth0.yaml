@@ -20,7 +20,23 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "0cbd5bf373"
+        mainstay.dev/kubeconfig: |
+          apiVersion: v1
+          kind: Config
+          clusters:
+          - name: local
+            cluster:
+              server: https://127.0.0.1
+              tls-server-name: kubernetes.default.svc
+              certificate-authority: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+          users:
+          - name: pod
+            user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token}
+          contexts:
+          - name: local
+            context: {cluster: local, user: pod}
+          current-context: local
+        mainstay.dev/config-hash: "cb59cf3145"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -47,10 +63,8 @@ spec:
             fieldRef:
               apiVersion: "v1"
               fieldPath: "spec.nodeName"
-        - name: "KUBERNETES_SERVICE_HOST"
-          value: "kubernetes.default.svc"
-        - name: "KUBERNETES_SERVICE_PORT"
-          value: "9440"
+        - name: "kubernetes_addr"
+          value: "https://127.0.0.1:9440"
         - name: "cp_enable"
           value: "true"
         - name: "svc_enable"
@@ -110,17 +124,26 @@ spec:
           seccompProfile:
             type: "RuntimeDefault"
         terminationMessagePolicy: "FallbackToLogsOnError"
+        volumeMounts:
+        - mountPath: "/etc/kubernetes"
+          name: "kubeconfig"
+          readOnly: true
       dnsPolicy: "Default"
       enableServiceLinks: false
-      hostAliases:
-      - hostnames:
-        - "kubernetes.default.svc"
-        ip: "127.0.0.1"
       hostNetwork: true
       priorityClassName: "system-node-critical"
       serviceAccountName: "mainstay-kube-vip"
       terminationGracePeriodSeconds: 10
       tolerations:
       - operator: "Exists"
+      volumes:
+      - downwardAPI:
+          defaultMode: 420
+          items:
+          - fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['mainstay.dev/kubeconfig']"
+            path: "admin.conf"
+        name: "kubeconfig"
   updateStrategy:
     type: "OnDelete"

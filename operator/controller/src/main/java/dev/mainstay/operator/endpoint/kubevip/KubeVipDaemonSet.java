@@ -30,9 +30,6 @@ import java.util.function.Function;
 final class KubeVipDaemonSet {
   static final String SERVICE_ACCOUNT = "mainstay-kube-vip";
 
-  /** The certificate of the API servers has this name. */
-  private static final String API_SERVER = "kubernetes.default.svc";
-
   /** kube-vip gives its addresses up within a second. */
   private static final long GRACE_SECONDS = 10L;
 
@@ -70,17 +67,14 @@ final class KubeVipDaemonSet {
     PodSpecBuilder pod =
         new PodSpecBuilder()
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-            .addNewHostAlias()
-            .withIp("127.0.0.1")
-            .withHostnames(API_SERVER)
-            .endHostAlias()
+            .withVolumes(Kubeconfig.volume())
             .withContainers(container(settings, image, group, environment));
     DaemonSet set =
         Operand.daemonSet(
             settings.seatedOnly(group.nodes()),
             Names.vip(settings.endpoint()) + component.text().substring("vip".length()),
             component.text(),
-            Map.of(),
+            Kubeconfig.annotations(),
             pod);
     return new DaemonSetBuilder(set)
         .editMetadata()
@@ -105,6 +99,7 @@ final class KubeVipDaemonSet {
         // nothing any more. The server for metrics ends with the rest.
         .withArgs("manager", "--prometheusHTTPServer=127.0.0.1:" + metrics)
         .withEnv(environment)
+        .withVolumeMounts(Kubeconfig.mount())
         .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW").build())
         .withResources(Operand.resources("50m", "32Mi", "128Mi"))
         // A frozen kube-vip loses the Lease, but not the address. A new one removes it first.
@@ -117,8 +112,7 @@ final class KubeVipDaemonSet {
     int api = ClientPort.of(plan).listeningPort(new PortSlot(settings.slot()));
     return List.of(
         field("vip_nodename", "spec.nodeName"),
-        env("KUBERNETES_SERVICE_HOST", API_SERVER),
-        env("KUBERNETES_SERVICE_PORT", Integer.toString(api)),
+        Kubeconfig.server(api),
         env("cp_enable", "true"),
         env("svc_enable", "false"),
         env("address", IpAddress.join(",", group.addresses())),
