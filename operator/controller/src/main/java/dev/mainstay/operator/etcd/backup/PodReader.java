@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public record PodReader(ObjectMapper json) {
   public Optional<Outcome> outcome(Pod pod, Task task, boolean nodeLost, Instant now) {
     String time = pod.getMetadata().getCreationTimestamp();
     PodStatus status = status(pod);
-    List<ContainerStatus> containers = containers(status);
+    List<ContainerStatus> containers = containers(pod);
     TakeResult taken = result(containers, BackupPod.TAKE, TakeResult.class);
     SendResult sent = result(containers, BackupPod.SEND, SendResult.class);
     if (taken != null && (task.secret() == null || sent != null)) {
@@ -83,7 +84,7 @@ public record PodReader(ObjectMapper json) {
   public Optional<String> unusableImage(Pod pod) {
     boolean unusable =
         taken(pod).filter(TakeResult::cannotRestore).isPresent()
-            || containers(status(pod)).stream()
+            || containers(pod).stream()
                 .flatMap(c -> Stream.ofNullable(c.getState().getTerminated()))
                 .anyMatch(end -> String.valueOf(end.getMessage()).startsWith(NO_PROGRAM));
     return pod.getSpec().getInitContainers().stream()
@@ -93,17 +94,23 @@ public record PodReader(ObjectMapper json) {
   }
 
   private Optional<TakeResult> taken(Pod pod) {
-    return Optional.ofNullable(result(containers(status(pod)), BackupPod.TAKE, TakeResult.class));
+    return Optional.ofNullable(result(containers(pod), BackupPod.TAKE, TakeResult.class));
   }
 
   private static PodStatus status(Pod pod) {
     return Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
   }
 
-  private static List<ContainerStatus> containers(PodStatus status) {
+  /** Without the sidecars that a policy engine has added, because a backup goes on if they fail. */
+  private static List<ContainerStatus> containers(Pod pod) {
+    Set<String> needed = new HashSet<>(Set.of(BackupPod.TAKE, BackupPod.SEND));
+    pod.getSpec().getInitContainers().stream()
+        .filter(c -> !"Always".equals(c.getRestartPolicy()))
+        .forEach(c -> needed.add(c.getName()));
+    PodStatus status = status(pod);
     return Stream.concat(
             status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-        .filter(c -> c.getState() != null)
+        .filter(c -> c.getState() != null && needed.contains(c.getName()))
         .toList();
   }
 
