@@ -2,8 +2,10 @@ package dev.mainstay.e2e;
 
 import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,5 +36,23 @@ class Ipv6FailoverE2E {
 
     // When, Then
     ipv6.assertSurvivesLossOfHolder();
+  }
+
+  @Test
+  @Tag("whole")
+  void endpointBecomesReadyIfIpv6WasOffWhenTheOperatorStarted() {
+    // Given
+    for (LabNode node : cluster.nodes()) {
+      cluster.exec(node, "sysctl", "-w", "net.ipv6.conf.all.disable_ipv6=1").orThrow("sysctl");
+      new Pods(cluster, "operator", node).delete();
+    }
+    mainstay.replicas().awaitRolledOut();
+
+    // When
+    cluster.addIpv6();
+    ipv6.apply();
+
+    // Then
+    ipv6.awaitReady();
   }
 }

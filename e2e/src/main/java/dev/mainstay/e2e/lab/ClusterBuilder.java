@@ -92,8 +92,8 @@ public final class ClusterBuilder {
 
   /**
    * Prepares an IPv4 cluster for {@link KubeadmCluster#addIpv6}. The API servers' certificate
-   * covers the IPv6 virtual IPs. The nodes have {@code ::1}, because a JVM that starts without any
-   * IPv6 address never uses IPv6.
+   * covers the IPv6 virtual IPs. The nodes have {@code ::1}, so that operator and agents need no
+   * restart.
    */
   public ClusterBuilder readyForIpv6() {
     this.readyForIpv6 = true;

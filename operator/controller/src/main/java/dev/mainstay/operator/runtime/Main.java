@@ -4,6 +4,7 @@ import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
+import dev.mainstay.operator.protocol.runtime.Ipv6Restart;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -61,6 +62,11 @@ public final class Main {
 
   /** Exits with status 2 if an environment variable is missing or malformed. */
   public static void main(String[] args) throws IOException, InterruptedException {
+    Ipv6Restart.watch(
+        reason -> {
+          LOG.info(reason);
+          System.exit(0);
+        });
     AotCache.complaint().ifPresent(LOG::warn);
     Settings settings;
     try {

@@ -92,6 +92,7 @@ public final class AgentMain {
    * @param args none, or in tests the folder that stands for {@code /}
    */
   public static void main(String[] args) throws IOException {
+    Workers.restartForIpv6();
     new AgentMain(System.getenv(), Path.of(args.length == 0 ? "/" : args[0])).run();
   }
 

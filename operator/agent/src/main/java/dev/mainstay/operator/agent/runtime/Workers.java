@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.Time;
+import dev.mainstay.operator.protocol.runtime.Ipv6Restart;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -49,6 +50,15 @@ public final class Workers {
                 clock.sleep(RETRY_MILLIS);
               }
             });
+  }
+
+  /** Skips the shutdown hooks, because keepalived goes on and keeps its addresses. */
+  public static void restartForIpv6() {
+    Ipv6Restart.watch(
+        reason -> {
+          System.err.println(new AgentClock().now() + " " + reason);
+          Runtime.getRuntime().halt(0);
+        });
   }
 
   public void roundBegins() {

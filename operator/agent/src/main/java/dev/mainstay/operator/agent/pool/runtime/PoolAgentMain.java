@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.pool.runtime;
 
 import dev.mainstay.operator.agent.pool.PoolProcess;
+import dev.mainstay.operator.agent.runtime.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -10,6 +11,7 @@ public final class PoolAgentMain {
 
   /** The environment is that of the DaemonSet. */
   public static void main(String[] args) throws IOException {
+    Workers.restartForIpv6();
     new PoolProcess(System.getenv(), Path.of("/")).run();
   }
 }
