@@ -150,4 +150,5 @@ USER 10098:10098
 WORKDIR /app
 # The class path stands in the jar's manifest, in one order. A cache that does not fit, for example
 # because of replaced options, is a warning and a slower start.
-ENTRYPOINT ["/opt/java/bin/java", "-XX:AOTCache=/app/mainstay-operator.aot", "-cp", "/app/mainstay-operator.jar", "dev.mainstay.operator.runtime.Main"]
+ENTRYPOINT ["/usr/local/bin/operator-entrypoint.sh", \
+  "/opt/java/bin/java", "-XX:AOTCache=/app/mainstay-operator.aot", "-cp", "/app/mainstay-operator.jar", "dev.mainstay.operator.runtime.Main"]

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "420a1aa95c"
+        mainstay.dev/config-hash: "7f94fafa9e"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -36,6 +36,12 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
+        - "/usr/bin/env"
+        - "-u"
+        - "JAVA_TOOL_OPTIONS"
+        - "-u"
+        - "_JAVA_OPTIONS"
+        - "JDK_JAVA_OPTIONS=@/app/agent.options"
         - "/opt/java/bin/java"
         - "dev.mainstay.operator.agent.runtime.AgentMain"
         env:
@@ -48,8 +54,6 @@ spec:
           value: "9440"
         - name: "MAINSTAY_HTTP_PORT"
           value: "9430"
-        - name: "JDK_JAVA_OPTIONS"
-          value: "@/app/agent.options"
         - name: "MALLOC_ARENA_MAX"
           value: "1"
         image: "mainstay/mainstay:dev"

@@ -74,6 +74,12 @@ spec:
         - mountPath: "/run/mainstay"
           name: "run"
       - command:
+        - "/usr/bin/env"
+        - "-u"
+        - "JAVA_TOOL_OPTIONS"
+        - "-u"
+        - "_JAVA_OPTIONS"
+        - "JDK_JAVA_OPTIONS=@/app/agent.options"
         - "/opt/java/bin/java"
         - "dev.mainstay.operator.agent.runtime.AgentMain"
         env:
@@ -86,8 +92,6 @@ spec:
           value: "9460"
         - name: "MAINSTAY_HTTP_PORT"
           value: "9430"
-        - name: "JDK_JAVA_OPTIONS"
-          value: "@/app/agent.options"
         - name: "MALLOC_ARENA_MAX"
           value: "1"
         image: "registry.example.com/mainstay/dataplane:1.2.3"

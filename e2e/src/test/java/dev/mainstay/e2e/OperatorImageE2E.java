@@ -51,7 +51,19 @@ class OperatorImageE2E {
     assertThat(run.exitCode()).isEqualTo(2);
   }
 
-  private static ExecResult run(String environment) {
+  @Test
+  void ignoresOnlyTheJvmOptionsThatItCannotWorkWith() {
+    // When
+    ExecResult run =
+        run(
+            "JAVA_TOOL_OPTIONS=-Da=1 -javaagent:/agent.jar -Djava.net.preferIPv4Stack=true -Db=2",
+            "_JAVA_OPTIONS=-XX:+UseG1GC");
+
+    // Then
+    assertThat(output(run)).contains(COMPLAINT, "Picked up JAVA_TOOL_OPTIONS: -Da=1 -Db=2");
+  }
+
+  private static ExecResult run(String... environment) {
     return Images.run(Mainstay.IMAGE, LIMIT, List.of(environment));
   }
 

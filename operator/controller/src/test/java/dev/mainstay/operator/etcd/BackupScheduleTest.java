@@ -57,17 +57,9 @@ class BackupScheduleTest {
 
     // Then
     String options =
-        cluster
-            .pods
-            .created
-            .getFirst()
-            .getSpec()
-            .getContainers()
-            .getFirst()
-            .getEnv()
-            .getFirst()
-            .getValue();
-    assertThat(options.endsWith("preferIPv6Addresses=system")).as(options).isEqualTo(changed);
+        String.join(
+            " ", cluster.pods.created.getFirst().getSpec().getContainers().getFirst().getCommand());
+    assertThat(options.contains("preferIPv6Addresses=system")).as(options).isEqualTo(changed);
   }
 
   @Test

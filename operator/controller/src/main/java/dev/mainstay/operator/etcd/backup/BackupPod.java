@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.backup.PodLayout;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.vrrp.dataplane.JavaCommand;
 import dev.mainstay.operator.vrrp.dataplane.Operand;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -202,16 +203,14 @@ public record BackupPod(
   private ContainerBuilder program(String name, Task task) {
     return Operand.container(name, settings.image())
         .withCommand(
-            "/opt/java/bin/java",
-            "-cp",
-            "/app/backup/mainstay-backup.jar",
-            "dev.mainstay.operator.backup.runtime.BackupMain",
-            name)
+            JavaCommand.of(
+                // Not the operator's options: encryption is a hundred times slower without C2.
+                "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData" + (ipv6Only ? SYSTEM_ORDER : ""),
+                "-cp",
+                "/app/backup/mainstay-backup.jar",
+                "dev.mainstay.operator.backup.runtime.BackupMain",
+                name))
         .withEnv(
-            // In place of the operator's options: encryption is a hundred times slower without C2.
-            Operand.env(
-                "JDK_JAVA_OPTIONS",
-                "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData" + (ipv6Only ? SYSTEM_ORDER : "")),
             // The kubelet would replace $(NAME) in the name of a member.
             Operand.env(PodLayout.ORDER, text(task.order()).replace("$", "$$")));
   }

@@ -7,6 +7,7 @@ import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.vrrp.dataplane.JavaCommand;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.dataplane.Operand;
 import dev.mainstay.operator.vrrp.dataplane.VipDaemonSet;
@@ -48,7 +49,10 @@ public final class PoolDaemonSet {
     }
     ContainerBuilder agent =
         container("agent", slot, settings)
-            .withCommand(NodeAgent.JAVA, "dev.mainstay.operator.agent.pool.runtime.PoolAgentMain")
+            .withCommand(
+                JavaCommand.of(
+                    NodeAgent.JVM_OPTIONS,
+                    "dev.mainstay.operator.agent.pool.runtime.PoolAgentMain"))
             .addToVolumeMounts(NodeAgent.runMount(), Operand.readOnly("pool", "/etc/mainstay/pool"))
             // For addresses and nftables, for ARP, and for noticing a lost address in time.
             .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW", "SYS_NICE").build());

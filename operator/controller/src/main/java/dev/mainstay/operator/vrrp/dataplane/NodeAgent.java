@@ -25,7 +25,7 @@ import java.util.Map;
  * watch and reload another one.
  */
 public final class NodeAgent {
-  public static final String JAVA = "/opt/java/bin/java";
+  public static final String JVM_OPTIONS = "@/app/agent.options";
 
   private static final String RUN = "/run/mainstay";
   // A program in the same pod needs about a second to give up the addresses.
@@ -72,7 +72,10 @@ public final class NodeAgent {
 
   private static ContainerBuilder agent(ChildSettings settings) {
     ContainerBuilder agent =
-        base(settings, "agent", JAVA, "dev.mainstay.operator.agent.runtime.AgentMain")
+        base(
+                settings,
+                "agent",
+                JavaCommand.of(JVM_OPTIONS, "dev.mainstay.operator.agent.runtime.AgentMain"))
             .addToEnv(env("MAINSTAY_HTTP_PORT", Integer.toString(settings.pagePort())))
             .addToVolumeMounts(runMount(), readOnly("vip", "/etc/mainstay/vip"))
             // NET_ADMIN is for addresses and nftables, NET_RAW for ARP and for waking clients.
@@ -85,12 +88,10 @@ public final class NodeAgent {
     return serving(agent, new PortSlot(settings.slot()).statusPort());
   }
 
-  /** Adds what every agent needs: the options of its JVM, the tokens and the port of its pages. */
+  /** Adds what every agent needs: its memory settings, the tokens and the port of its pages. */
   public static ContainerBuilder serving(ContainerBuilder agent, int port) {
     return agent
         .addToEnv(
-            // In the image, this variable has the options of the operator.
-            env("JDK_JAVA_OPTIONS", "@/app/agent.options"),
             // glibc reserves memory for each core otherwise, and the agent rarely uses two at once.
             env("MALLOC_ARENA_MAX", "1"))
         .addToVolumeMounts(readOnly("token", "/etc/mainstay/token"))
