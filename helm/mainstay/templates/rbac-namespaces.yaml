@@ -31,7 +31,7 @@ rules:
   resources: [poddisruptionbudgets]
   verbs: [get, list, create, delete]
 {{- end }}
-# The token that reading a status takes: this Secret and no other. A name cannot limit create.
+# The token that reading a status takes. A name cannot limit create.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create]
@@ -39,6 +39,11 @@ rules:
   resources: [secrets]
   resourceNames: [mainstay-status-token]
   verbs: [get, list, watch, patch]
+# Its digests, which the agents mount. A kubelet may read every Secret that its pods mount.
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [mainstay-status-digests]
+  verbs: [get, patch]
 # Why the API server refuses a pod (Pod Security, quota): only the Events of its DaemonSet tell.
 - apiGroups: [""]
   resources: [events]

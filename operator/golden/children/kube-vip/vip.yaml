@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "7f94fafa9e"
+        mainstay.dev/config-hash: "fb3b9c2ecf"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
@@ -162,7 +162,7 @@ spec:
           - key: "accepted"
             path: "accepted"
           optional: true
-          secretName: "mainstay-status-token"
+          secretName: "mainstay-status-digests"
       - hostPath:
           path: "/etc/kubernetes/kubelet.conf"
         name: "kubelet"

@@ -210,7 +210,7 @@ spec:
           - key: "accepted"
             path: "accepted"
           optional: true
-          secretName: "mainstay-status-token"
+          secretName: "mainstay-status-digests"
       - hostPath:
           path: "/etc/kubernetes/kubelet.conf"
         name: "kubelet"

@@ -83,6 +83,24 @@ class ServiceFaultsE2E implements ServiceWishTests, ServiceHolderTests, BadPoolT
   }
 
   @Test
+  void workersKubeletGetsOnlyTheDigestsOfTheToken() {
+    // Given
+    String get =
+        "kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n %s -o json get secret "
+            .formatted(Mainstay.NAMESPACE);
+
+    // When
+    var token = cluster.exec(stage.worker(), "sh", "-c", get + "mainstay-status-token");
+    var digests = cluster.exec(stage.worker(), "sh", "-c", get + "mainstay-status-digests");
+
+    // Then
+    assertThat(token.stderr()).contains("Forbidden");
+    assertThat(digests.json("get the digests").path("data").fieldNames())
+        .toIterable()
+        .containsExactly("accepted");
+  }
+
+  @Test
   void restartOfKubeProxyMovesNothing() {
     // Given
     String address = stage.serveOnWorker("restart").address();

@@ -28,6 +28,7 @@ class ChartRbacTest {
           "mainstay-system: /pods get,list,watch,patch,delete",
           "mainstay-system: /secrets create",
           "mainstay-system: /secrets[mainstay-status-token] get,list,watch,patch",
+          "mainstay-system: /secrets[mainstay-status-digests] get,patch",
           "mainstay-system: /events list",
           "mainstay-system: coordination.k8s.io/leases create",
           "mainstay-system: coordination.k8s.io/leases[mainstay] get,patch",

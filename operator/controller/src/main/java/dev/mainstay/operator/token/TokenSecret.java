@@ -24,12 +24,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The Secret with the status token. The leader creates it, and replaces the token from time to
- * time. The name of the Secret is fixed, so that the operator needs permission for this one only.
+ * time. The names of the Secrets are fixed, so that the operator needs permission for these only.
  */
 public final class TokenSecret {
   public static final String NAME = "mainstay-status-token";
 
-  /** The key that the nodes mount. It contains digests, so no node ever gets a token. */
+  /**
+   * The Secret that the agents mount. A kubelet may read all keys of a Secret that one of its pods
+   * names, so this one has only digests. It is no ConfigMap, because agents prove themselves to
+   * each other with a digest.
+   */
+  public static final String DIGESTS = "mainstay-status-digests";
+
+  /** The key with the digests. Pods of older versions mount it from {@link #NAME}. */
   public static final String ACCEPTED_KEY = "accepted";
 
   private static final String TOKEN_KEY = "token";
@@ -56,13 +63,14 @@ public final class TokenSecret {
   }
 
   /**
-   * Reads the Secret and writes it if necessary. A failure is only logged, because the virtual IPs
-   * do not depend on the token.
+   * Reads both Secrets and writes them if necessary. A failure is only logged, because the virtual
+   * IPs do not depend on the token.
    */
   public void keep() {
     try {
-      Secret stored = client.secrets().inNamespace(namespace).withName(NAME).get();
-      Optional<StatusToken> known = read(stored);
+      Optional<StatusToken> known = read(stored(NAME));
+      // First: the token must not change while the nodes cannot be told.
+      known.ifPresent(this::publishDigests);
       Optional<StatusToken> next =
           known.isPresent()
               ? known.get().next(clock.instant(), fresh())
@@ -72,12 +80,26 @@ public final class TokenSecret {
       }
       ServerSideApply.apply(client, of(namespace, next.get()));
       LOG.atInfo().addKeyValue("name", NAME).log("status token is now {}", next.get().phase());
+      publishDigests(next.get());
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("name", NAME)
           .addKeyValue("error", e.getMessage())
           .log("status token not looked after; tried again in a minute");
     }
+  }
+
+  private void publishDigests(StatusToken token) {
+    String accepted = accepted(token);
+    Secret stored = stored(DIGESTS);
+    if (stored == null || !accepted.equals(stored.getData().get(ACCEPTED_KEY))) {
+      ServerSideApply.apply(
+          client, secret(namespace, DIGESTS).addToData(ACCEPTED_KEY, accepted).build());
+    }
+  }
+
+  private @Nullable Secret stored(String name) {
+    return client.secrets().inNamespace(namespace).withName(name).get();
   }
 
   /** 256 random bits as hexadecimal text. */
@@ -87,25 +109,35 @@ public final class TokenSecret {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** All digests are in one line, because the agent reads them with one {@code read}. */
   public static Secret of(String namespace, StatusToken token) {
     Map<String, String> data = new TreeMap<>();
     data.put(TOKEN_KEY, encoded(token.token()));
     if (token.other() != null) {
       data.put(OTHER_KEY, encoded(token.other()));
     }
-    data.put(ACCEPTED_KEY, encoded(String.join(" ", token.digests()) + "\n"));
-    return new SecretBuilder()
-        .withNewMetadata()
-        .withName(NAME)
-        .withNamespace(namespace)
-        .withLabels(Map.of(Labels.NAME, Labels.MAINSTAY, Labels.MANAGED_BY, Labels.MAINSTAY))
+    data.put(ACCEPTED_KEY, accepted(token));
+    return secret(namespace, NAME)
+        .editMetadata()
         .addToAnnotations(PHASE, token.phase().name())
         .addToAnnotations(SINCE, token.since().toString())
         .endMetadata()
-        .withType("Opaque")
         .withData(data)
         .build();
+  }
+
+  private static SecretBuilder secret(String namespace, String name) {
+    return new SecretBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withNamespace(namespace)
+        .withLabels(Map.of(Labels.NAME, Labels.MAINSTAY, Labels.MANAGED_BY, Labels.MAINSTAY))
+        .endMetadata()
+        .withType("Opaque");
+  }
+
+  /** All digests are in one line, because the agent reads them with one {@code read}. */
+  private static String accepted(StatusToken token) {
+    return encoded(String.join(" ", token.digests()) + "\n");
   }
 
   /** Returns empty if the Secret is missing or damaged. The caller then creates a new token. */

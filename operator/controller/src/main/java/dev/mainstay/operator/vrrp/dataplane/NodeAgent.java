@@ -149,7 +149,7 @@ public final class NodeAgent {
     return new VolumeBuilder()
         .withName("token")
         .withNewSecret()
-        .withSecretName(TokenSecret.NAME)
+        .withSecretName(TokenSecret.DIGESTS)
         .withDefaultMode(OWNER_READS)
         .withOptional(true)
         .addNewItem(TokenSecret.ACCEPTED_KEY, null, TokenSecret.ACCEPTED_KEY)
