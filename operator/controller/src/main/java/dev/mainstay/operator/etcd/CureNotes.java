@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.etcd.cure.Cure;
 import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
+import dev.mainstay.operator.status.RootCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class CureNotes {
     try {
       parse(Files.readString(file)).ifPresent(kept -> cures.putAll(kept.cures()));
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("no kept cure");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept cure");
     }
   }
 
@@ -78,7 +79,7 @@ public final class CureNotes {
       EtcdMemory.replace(file, json.writeValueAsBytes(page()));
     } catch (IOException e) {
       LOG.atWarn()
-          .addKeyValue("error", e.getMessage())
+          .addKeyValue("error", RootCause.of(e))
           .log("cure not kept on disk; a restart may repeat its last step");
     }
   }

@@ -16,6 +16,7 @@ import dev.mainstay.operator.etcd.drain.DrainReason;
 import dev.mainstay.operator.etcd.guard.GuardObjects;
 import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -121,6 +122,6 @@ final class DrainApplier {
   }
 
   static String text(KubernetesClientException e) {
-    return String.valueOf(e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+    return String.valueOf(e.getStatus() == null ? RootCause.of(e) : e.getStatus().getMessage());
   }
 }

@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
+import dev.mainstay.operator.status.RootCause;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +75,7 @@ public final class EtcdMemory {
       all.values().removeIf(k -> k == null || k.membership() == null || k.history() == null);
       return all;
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("no kept member list of etcd");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept member list of etcd");
       return new HashMap<>();
     }
   }
@@ -135,7 +136,7 @@ public final class EtcdMemory {
         replace(file, json.writeValueAsBytes(content()));
       } catch (IOException e) {
         LOG.atWarn()
-            .addKeyValue("error", e.getMessage())
+            .addKeyValue("error", RootCause.of(e))
             .log("member list of etcd not kept on disk; a restart without API server forgets it");
       }
     }
@@ -151,7 +152,7 @@ public final class EtcdMemory {
       } catch (IOException e) {
         if (stepsProblem.isEmpty()) {
           LOG.atWarn()
-              .addKeyValue("error", e.getMessage())
+              .addKeyValue("error", RootCause.of(e))
               .log("recovery steps not written; the node keeps its older file");
         }
         stepsProblem =

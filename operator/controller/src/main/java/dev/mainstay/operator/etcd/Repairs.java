@@ -15,6 +15,7 @@ import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.report.ReadyNote;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
@@ -118,7 +119,7 @@ public final class Repairs {
               uids.put(name, nodes.apply(name).map(NodeState::uid).orElse(RepairFacts.DELETED)));
     } catch (KubernetesClientException e) {
       LOG.atWarn()
-          .addKeyValue("error", e.getMessage())
+          .addKeyValue("error", RootCause.of(e))
           .log("a Node cannot be read, so its member is not removed");
     }
     return uids;

@@ -2,6 +2,7 @@ package dev.mainstay.operator.kube;
 
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Reason;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -79,7 +80,7 @@ public final class KubeEventRecorder implements EventRecorder {
     try {
       client.v1().events().inNamespace(namespace).resource(event).create();
     } catch (KubernetesClientException e) {
-      LOG.atWarn().addKeyValue("error", e.getMessage()).log("event not written");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("event not written");
     }
   }
 }

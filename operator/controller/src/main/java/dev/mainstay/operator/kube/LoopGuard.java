@@ -1,5 +1,6 @@
 package dev.mainstay.operator.kube;
 
+import dev.mainstay.operator.status.RootCause;
 import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,12 +37,11 @@ public final class LoopGuard {
     return error.isEmpty();
   }
 
-  /**
-   * Class and place of the error. The message is left out, because it may quote the headers of a
-   * request, and with them the status token.
-   */
+  /** Class, place and cause of the error. */
   static String described(RuntimeException e) {
     return e.getClass().getName()
-        + Arrays.stream(e.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
+        + Arrays.stream(e.getStackTrace()).findFirst().map(at -> " at " + at).orElse("")
+        + ": "
+        + RootCause.of(e);
   }
 }

@@ -16,6 +16,7 @@ import dev.mainstay.operator.pool.report.ServiceUpdate;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -79,9 +80,7 @@ record PoolReporter(
       // A conflict means that another leader has written, and the next round reads that.
       if (failure != null && !ServerSideApply.isConflict(failure)) {
         String error =
-            failure.getStatus() == null
-                ? String.valueOf(failure.getMessage())
-                : failure.getStatus().getMessage();
+            failure.getStatus() == null ? RootCause.of(failure) : failure.getStatus().getMessage();
         LOG.atWarn()
             .addKeyValue("name", pool.name())
             .addKeyValue("error", error)

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
@@ -103,7 +104,7 @@ final class Leadership implements AutoCloseable {
     try {
       elector.release();
     } catch (KubernetesClientException e) {
-      LOG.atWarn().addKeyValue("error", e.getMessage()).log("lease not given back");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("lease not given back");
     }
   }
 
@@ -177,7 +178,7 @@ final class Leadership implements AutoCloseable {
         reconcilers = starter.get();
       } catch (RuntimeException e) {
         failed = true;
-        LOG.atWarn().addKeyValue("error", e.toString()).log("reconcilers did not start");
+        LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("reconcilers did not start");
       }
     }
 
@@ -203,7 +204,7 @@ final class Leadership implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (Exception e) {
-        LOG.atWarn().addKeyValue("error", e.getMessage()).log("reconcilers did not stop cleanly");
+        LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("reconcilers did not stop cleanly");
       }
     }
   }

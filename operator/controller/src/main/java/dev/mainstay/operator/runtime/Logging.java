@@ -37,6 +37,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context
         .getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils")
         .setLevel(Level.ERROR);
+    // This one prints the whole resource at each conflict. StatusWriter gets the error itself.
+    context
+        .getLogger("io.javaoperatorsdk.operator.api.reconciler.PrimaryUpdateAndCacheUtils")
+        .setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }

@@ -5,6 +5,7 @@ import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.runtime.Ipv6Restart;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -136,7 +137,7 @@ public final class Main {
       String server = client.get().getMasterUrl().toString();
       open.watch(() -> ending || servers.isExcluded(server));
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("error", e.toString()).log("API session broke off");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("API session broke off");
     } finally {
       session = null;
       probes.knownPools.stop();

@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.pool.PoolLoop;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -69,7 +70,7 @@ final class Reconcilers implements AutoCloseable {
                     .withInformerStoppedHandler(
                         (informer, error) ->
                             LOG.atWarn()
-                                .addKeyValue("error", error == null ? "" : error.getMessage())
+                                .addKeyValue("error", error == null ? "" : RootCause.of(error))
                                 .log("informer stopped")));
     operator.register(new ControlPlaneEndpointReconciler(endpoint));
     operator.register(etcd);

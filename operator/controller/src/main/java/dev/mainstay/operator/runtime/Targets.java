@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +121,7 @@ final class Targets {
       onDisk = now;
       return true;
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("no kept topology");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept topology");
       return false;
     }
   }
@@ -174,7 +175,7 @@ final class Targets {
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       LOG.atWarn()
-          .addKeyValue("error", e.getMessage())
+          .addKeyValue("error", RootCause.of(e))
           .log("topology not kept on disk; a restart without API server would know nothing");
     }
   }

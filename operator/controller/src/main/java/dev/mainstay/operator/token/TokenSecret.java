@@ -2,6 +2,7 @@ package dev.mainstay.operator.token;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken.Phase;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -84,7 +85,7 @@ public final class TokenSecret {
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("name", NAME)
-          .addKeyValue("error", e.getMessage())
+          .addKeyValue("error", RootCause.of(e))
           .log("status token not looked after; tried again in a minute");
     }
   }

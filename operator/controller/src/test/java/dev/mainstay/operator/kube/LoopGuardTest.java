@@ -2,14 +2,18 @@ package dev.mainstay.operator.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class LoopGuardTest {
   private final LoopGuard guard = new LoopGuard("test");
 
   @Test
-  void errorIsLoggedWithoutItsMessage() {
-    assertThat(LoopGuard.described(new IllegalArgumentException("Bearer secret")))
+  void errorIsLoggedWithItsCauseAndWithoutAToken() {
+    assertThat(
+            LoopGuard.described(
+                new IllegalArgumentException("Bearer secret", new IOException("disk full"))))
+        .contains("disk full")
         .startsWith("java.lang.IllegalArgumentException at ")
         .doesNotContain("secret");
   }

@@ -16,6 +16,7 @@ import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -149,7 +150,7 @@ public final class ServiceKeeper {
     } catch (KubernetesClientException e) {
       return isForbidden(e)
           ? ServiceTexts.forbidden(wish.name())
-          : ServiceTexts.failed(wish.name(), String.valueOf(e.getMessage()));
+          : ServiceTexts.failed(wish.name(), RootCause.of(e));
     }
   }
 
@@ -159,7 +160,7 @@ public final class ServiceKeeper {
 
   private static Line notRead(KubernetesClientException e) {
     return Line.unknown(
-        "The addresses of Service default/kubernetes were not read: " + e.getMessage());
+        "The addresses of Service default/kubernetes were not read: " + RootCause.of(e));
   }
 
   private Duration since(long time) {

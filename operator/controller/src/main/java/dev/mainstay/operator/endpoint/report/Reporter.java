@@ -17,6 +17,7 @@ import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -126,7 +127,7 @@ public final class Reporter {
         new ConditionSet(conditions(before), endpoint.getMetadata().getGeneration(), clock);
     String message =
         "ControlPlaneEndpoint %s: %s. It is tried again; what runs is left as it is."
-            .formatted(endpoint.getMetadata().getName(), error.getMessage());
+            .formatted(endpoint.getMetadata().getName(), RootCause.of(error));
     // Nothing was checked, so the time stays. Conditions stay, too, until it is too old.
     boolean old = Heartbeat.isOld(before, clock.instant());
     Conditions.TYPES.stream()

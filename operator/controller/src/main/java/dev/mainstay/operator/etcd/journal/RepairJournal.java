@@ -9,6 +9,7 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.Counter;
@@ -95,7 +96,7 @@ public final class RepairJournal {
         }
         forget(entry);
       } catch (KubernetesClientException e) {
-        LOG.atDebug().addKeyValue("error", e.getMessage()).log("repair not in the status yet");
+        LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("repair not in the status yet");
         return;
       }
     }

@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.status.RootCause;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -190,7 +191,7 @@ final class MetricsReader {
         if (before == 0) {
           LOG.atInfo()
               .addKeyValue("member", Member.hex(member))
-              .addKeyValue("error", e.getMessage())
+              .addKeyValue("error", RootCause.of(e))
               .log("metrics of an etcd member cannot be read; its links and times are not known");
         }
       } finally {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.kube.OnChange;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ public final class Informers {
         (_, error) -> {
           LOG.atWarn()
               .addKeyValue("kind", informer.getApiTypeClass().getSimpleName())
-              .addKeyValue("error", error.getMessage())
+              .addKeyValue("error", RootCause.of(error))
               .log("{} until this kind can be listed", consequence);
           return true;
         });

@@ -4,6 +4,7 @@ import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.pool.report.ServiceUpdate;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -115,7 +116,7 @@ public final class LoadBalancerServices implements AutoCloseable {
         refusal = Optional.of(e);
         LOG.atWarn()
             .addKeyValue("name", String.join("/", name(service)))
-            .addKeyValue("error", e.getMessage())
+            .addKeyValue("error", RootCause.of(e))
             .log("status of the Service not written");
       }
       return false;

@@ -11,6 +11,7 @@ import dev.mainstay.operator.pool.dataplane.PoolDaemonSet;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.vrrp.plan.PoolClaims;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -126,7 +127,10 @@ public final class PoolConfigMaps {
     try {
       return Optional.ofNullable(json.readValue(text, Ledger.class));
     } catch (JsonProcessingException e) {
-      LOG.atWarn().addKeyValue("name", pool).log("the ledger is damaged, and is made anew");
+      LOG.atWarn()
+          .addKeyValue("name", pool)
+          .addKeyValue("error", RootCause.of(e))
+          .log("the ledger is damaged, and is made anew");
       return Optional.empty();
     }
   }
