@@ -45,6 +45,8 @@ import dev.mainstay.operator.kube.NotOnlyStatus;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.kube.UnknownAnnotations;
+import dev.mainstay.operator.kube.Unreadable;
+import dev.mainstay.operator.kube.UnreadableReporter;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
@@ -190,6 +192,11 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       memories.remove(endpoint.getMetadata().getName());
       on.surroundings().forget(endpoint.getMetadata().getName());
       return UpdateControl.noUpdate(); // with deletionPolicy Orphan the data plane keeps running
+    }
+    if (Unreadable.is(endpoint)) {
+      memories.remove(endpoint.getMetadata().getName()); // its timers must not run meanwhile
+      new UnreadableReporter(on.client(), on.events(), on.clock()).report(endpoint);
+      return UpdateControl.noUpdate();
     }
     Memory memory = memory(endpoint);
     Snapshot seen = Objects.requireNonNull(gatherer).gather(endpoint, memory);
@@ -347,6 +354,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   @Override
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> updateErrorStatus(
       ControlPlaneEndpoint endpoint, Context<ControlPlaneEndpoint> context, Exception error) {
-    return reporter.failed(endpoint, error);
+    return Unreadable.is(endpoint)
+        ? ErrorStatusUpdateControl.noStatusUpdate()
+        : reporter.failed(endpoint, error);
   }
 }

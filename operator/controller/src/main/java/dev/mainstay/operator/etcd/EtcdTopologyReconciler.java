@@ -18,6 +18,8 @@ import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.kube.UnknownAnnotations;
+import dev.mainstay.operator.kube.Unreadable;
+import dev.mainstay.operator.kube.UnreadableReporter;
 import dev.mainstay.operator.status.EtcdReason;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -98,6 +100,10 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public UpdateControl<EtcdTopology> reconcile(
       EtcdTopology topology, Context<EtcdTopology> context) {
+    if (Unreadable.is(topology)) {
+      new UnreadableReporter(context.getClient(), events, clock).report(topology);
+      return UpdateControl.noUpdate();
+    }
     if (!topology.getSpec().paused()) {
       annotations.check(topology);
     }

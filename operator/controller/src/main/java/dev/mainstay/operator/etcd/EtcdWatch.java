@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.quorum.Hosts;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Layout;
 import java.net.URI;
@@ -70,6 +71,13 @@ public record EtcdWatch(
     replicas = replicas == null ? Map.of() : Map.copyOf(replicas);
   }
 
+  /** False if nobody knows which servers the resource means, and it has no guard to keep. */
+  public static boolean isNeeded(EtcdTopology topology) {
+    return topology.getSpec().guardsDrains()
+        || Stream.of("spec.topology", "spec.stacked", "spec.external")
+            .noneMatch(field -> Unreadable.has(topology, field));
+  }
+
   /** What to watch for a resource. {@code nodes}: all nodes of the cluster. */
   public static EtcdWatch of(EtcdTopology topology, List<Node> nodes) {
     EtcdTopologySpec spec = topology.getSpec();
@@ -79,8 +87,13 @@ public record EtcdWatch(
     Predicate<Node> selector = selector(spec, nodes);
     List<Node> selected = sorted.stream().filter(selector).toList();
     Integer members = spec.expectations().members();
-    GuardStatus guard = spec.guardsDrains() ? guardStatus(topology) : null;
-    RepairStatus repairs = spec.wantsRepairs() ? repairStatus(topology) : null;
+    // An unreadable resource is only observed, and the guard's objects stay.
+    boolean unreadable = Unreadable.is(topology);
+    GuardStatus guard =
+        spec.guardsDrains() || Unreadable.has(topology, "spec.disruption")
+            ? guardStatus(topology)
+            : null;
+    RepairStatus repairs = spec.wantsRepairs() && !unreadable ? repairStatus(topology) : null;
     var moves =
         Stream.concat(
             Stream.ofNullable(guard).flatMap(g -> g.leaderMoves().stream()),
@@ -111,7 +124,7 @@ public record EtcdWatch(
         external == null ? "" : external.secretRef().name(),
         spec.probe().intervalSeconds(),
         spec.actions().mode() != ActionMode.Observe,
-        spec.paused(),
+        spec.paused() || unreadable,
         selected.stream().filter(Node::cordoned).map(Node::name).toList(),
         topology.getStatus() == null ? null : topology.getStatus().backup(),
         guard,

@@ -3,6 +3,16 @@ package dev.mainstay.operator.kube;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.mainstay.api.v1alpha1.AddressPool;
+import dev.mainstay.api.v1alpha1.AddressPoolSpec;
+import dev.mainstay.api.v1alpha1.AddressPoolStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -32,6 +42,22 @@ public final class KubeJson extends KubernetesSerialization {
     // The CRDs may be newer than this operator, and one such object would fail the whole list.
     mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     mapper.addMixIn(ObjectMeta.class, WithoutManagedFields.class);
+    mapper.registerModule(
+        new SimpleModule()
+            .addDeserializer(
+                ControlPlaneEndpoint.class,
+                new ResourceReader<>(
+                    ControlPlaneEndpoint::new,
+                    ControlPlaneEndpointSpec.class,
+                    ControlPlaneEndpointStatus.class))
+            .addDeserializer(
+                EtcdTopology.class,
+                new ResourceReader<>(
+                    EtcdTopology::new, EtcdTopologySpec.class, EtcdTopologyStatus.class))
+            .addDeserializer(
+                AddressPool.class,
+                new ResourceReader<>(
+                    AddressPool::new, AddressPoolSpec.class, AddressPoolStatus.class)));
     registerKubernetesResource(Status.class); // the client looks for it when a watch fails
   }
 }

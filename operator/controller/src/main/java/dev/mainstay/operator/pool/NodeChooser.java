@@ -31,6 +31,10 @@ final class NodeChooser {
     choices.keySet().retainAll(pools.stream().map(Pool::name).toList());
     for (PoolNodes nodes : withReports.apply(chosen(pools, cluster))) {
       Pool pool = nodes.pool();
+      if (pool.unreadable().isPresent()) {
+        choices.put(pool.name(), NodeChoice.stored(pool));
+        continue;
+      }
       List<Set<String>> pods =
           services.stream()
               .filter(service -> service.local() && belongsTo(pool, service))

@@ -5,6 +5,8 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.UnknownAnnotations;
+import dev.mainstay.operator.kube.Unreadable;
+import dev.mainstay.operator.kube.UnreadableReporter;
 import dev.mainstay.operator.pool.assign.AddressRequest;
 import dev.mainstay.operator.pool.assign.Allocator;
 import dev.mainstay.operator.pool.assign.Assignments;
@@ -45,6 +47,7 @@ import java.util.Optional;
 final class PoolReconciler implements AutoCloseable {
   private final PoolDependencies on;
   private final PoolReporter reporter;
+  private final UnreadableReporter unreadable;
   private final UnknownAnnotations serviceAnnotations;
   private final UnknownAnnotations poolAnnotations;
   private final NodeChooser chooser;
@@ -73,6 +76,7 @@ final class PoolReconciler implements AutoCloseable {
     resources = new PoolResources(client, on.clock(), onChange);
     services = new LoadBalancerServices(client, settings.withoutClass(), onChange);
     reporter = new PoolReporter(on, events, resources, services);
+    unreadable = new UnreadableReporter(client, events, on.clock());
     reader = new ClusterReader(client, nodes, settings, on.json(), on.nanos(), onChange);
     configMaps = new PoolConfigMaps(client, settings.operands().namespace(), on.json());
     pods = new PoolPods(client, settings.operands(), on.clock(), on.nanos());
@@ -104,7 +108,14 @@ final class PoolReconciler implements AutoCloseable {
     Map<String, KubernetesClientException> failures = new HashMap<>();
     for (PoolCapacity offer : offers) {
       try {
-        states.add(apply(offer, assignments, planner, cluster));
+        if (offer.pool().unreadable().isPresent()) {
+          resources.list().stream()
+              .filter(r -> r.getMetadata().getName().equals(offer.pool().name()))
+              .filter(Unreadable::is)
+              .forEach(unreadable::report);
+        } else {
+          states.add(apply(offer, assignments, planner, cluster));
+        }
       } catch (KubernetesClientException e) {
         failures.put(offer.pool().name(), e);
       }

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.pool.assign.Assignments;
 import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.cluster.LoadBalancerServices;
@@ -56,7 +57,8 @@ record PoolReporter(
       Request request = entry.getKey();
       Service service = entry.getValue();
       if (assignments.of(request).stream()
-          .anyMatch(g -> failed.contains(g.offer().pool().name()))) {
+          .map(grant -> grant.offer().pool())
+          .anyMatch(pool -> failed.contains(pool.name()) || pool.unreadable().isPresent())) {
         continue;
       }
       var update = ServiceUpdate.of(service, request, assignments, holdings, on.clock().instant());
@@ -126,6 +128,7 @@ record PoolReporter(
   /** Empty if the resource is gone, or is no longer the one that this round has planned for. */
   private Optional<AddressPool> resource(Pool pool) {
     return resources.list().stream()
+        .filter(r -> !Unreadable.is(r))
         .filter(
             r -> r.getMetadata().getName().equals(pool.name()) && r.getSpec().equals(pool.spec()))
         .findFirst();

@@ -134,6 +134,7 @@ final class Targets {
     List<Node> nodes = inventory.nodes().all();
     List<EtcdTopology> topologies =
         inventory.topologies().stream()
+            .filter(EtcdWatch::isNeeded)
             .sorted(
                 Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
                     .thenComparing(t -> t.getMetadata().getName()))

@@ -24,6 +24,7 @@ public enum PoolReason implements Reason {
   ENDPOINT_NOT_FOUND("EndpointNotFound"),
   POLICY_MISSING("PolicyMissing"),
   RECONCILE_FAILED("ReconcileFailed"),
+  SPEC_UNREADABLE("SpecUnreadable"),
   // A Service.
   ASSIGNED("Assigned"),
   INVALID_REQUEST("InvalidRequest"),

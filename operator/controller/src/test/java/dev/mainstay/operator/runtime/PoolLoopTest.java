@@ -96,6 +96,29 @@ class PoolLoopTest {
                       "Warning Service UnknownAnnotation",
                       "Warning AddressPool UnknownAnnotation"));
 
+      // When a later release has written the pool and its ledger
+      user.patch(POOLS, "main", "{'spec': {'failover': {'profile': 'Instant'}}}");
+      loop.awaitCondition(POOLS, "Stalled", "True SpecUnreadable");
+      String stored = loop.objects().get(CONFIG_MAPS, OPERAND).orElseThrow().toString();
+      var frozen = loop.objects().put(CONFIG_MAPS, stored.replace("Balanced", "Instant"));
+      user.put(
+          SERVICES,
+          """
+          {'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': 'new', 'namespace': 'default'},
+           'spec': {'type': 'LoadBalancer', 'loadBalancerClass': 'mainstay.dev/vrrp', 'ports': [{'port': 80}]}}""");
+
+      // Then it neither gives nor takes an address
+      loop.eventually(
+          () ->
+              assertThat(loop.objects().get(SERVICES, "new").orElseThrow().toString())
+                  .contains("PoolNotReady", "spec.failover.profile"));
+      assertThat(loop.objects().get(CONFIG_MAPS, OPERAND)).contains(frozen);
+      assertThat(loop.conditions(SERVICES))
+          .containsEntry("mainstay.dev/AddressAssigned", "True Assigned")
+          .containsKey("mainstay.dev/AddressHeld");
+      loop.objects().delete(SERVICES, "new");
+      user.patch(POOLS, "main", "{'spec': {'failover': null}}");
+
       // When the pool is deleted while it is in use
       loop.eventually(
           () ->

@@ -8,6 +8,7 @@ import dev.mainstay.operator.kube.MirrorPods;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.Resync;
+import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -99,7 +100,10 @@ public final class Sources {
   /** Name of the oldest endpoint that asks for the Service {@code default/kubernetes}. */
   Optional<String> oldestWithService() {
     return endpoints
-        .list(e -> e.getSpec().servesKubernetesService())
+        .list(
+            e ->
+                e.getSpec().servesKubernetesService()
+                    || Unreadable.has(e, "spec.kubernetesService"))
         .min(Precedence.OLDEST_FIRST)
         .map(e -> e.getMetadata().getName());
   }

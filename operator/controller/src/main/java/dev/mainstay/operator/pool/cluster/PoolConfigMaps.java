@@ -2,11 +2,15 @@ package dev.mainstay.operator.pool.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.api.v1alpha1.AddressPool;
+import dev.mainstay.api.v1alpha1.AddressPoolSpec;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.pool.dataplane.PoolDaemonSet;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.pool.plan.Pool;
@@ -57,7 +61,9 @@ public final class PoolConfigMaps {
     Map<String, Pool> pools = new LinkedHashMap<>();
     for (AddressPool resource : resources) {
       String name = resource.getMetadata().getName();
-      Ledger ledger = ledger(name).orElse(new Ledger(resource.getSpec(), List.of(), List.of()));
+      Ledger ledger =
+          ledger(name, Optional.of(resource.getSpec()))
+              .orElse(new Ledger(resource.getSpec(), List.of(), List.of()));
       pools.put(
           name,
           new Pool(
@@ -66,13 +72,17 @@ public final class PoolConfigMaps {
               resource.isMarkedForDeletion(),
               Optional.ofNullable(resource.getStatus()),
               config(name),
-              ledger));
+              ledger,
+              Unreadable.message(resource)));
     }
     for (String name : new TreeSet<>(byPool.keySet())) {
-      ledger(name)
-          .map(
-              ledger -> new Pool(name, ledger.spec(), true, Optional.empty(), config(name), ledger))
-          .ifPresent(pool -> pools.putIfAbsent(name, pool));
+      if (!pools.containsKey(name)) {
+        ledger(name, Optional.empty())
+            .map(
+                ledger ->
+                    new Pool(name, ledger.spec(), true, Optional.empty(), config(name), ledger))
+            .ifPresent(pool -> pools.put(name, pool));
+      }
     }
     lastRead.keySet().retainAll(pools.keySet());
     return List.copyOf(pools.values());
@@ -118,14 +128,22 @@ public final class PoolConfigMaps {
     return Optional.ofNullable(lastRead.get(pool));
   }
 
-  /** A damaged ledger is like a lost one: the status of the Services tells what it had. */
-  private Optional<Ledger> ledger(String pool) {
+  /**
+   * A damaged ledger is like a lost one: the status of the Services tells what it had.
+   *
+   * @param spec replaces the stored one, which may have values of a later release
+   */
+  private Optional<Ledger> ledger(String pool, Optional<AddressPoolSpec> spec) {
     String text =
         Optional.ofNullable(byPool.get(pool))
             .map(map -> map.getData().get(Ledger.KEY))
             .orElse("null");
     try {
-      return Optional.ofNullable(json.readValue(text, Ledger.class));
+      JsonNode stored = json.readValue(text, JsonNode.class);
+      if (stored instanceof ObjectNode fields) {
+        spec.ifPresent(current -> fields.set("spec", json.valueToTree(current)));
+      }
+      return Optional.ofNullable(json.treeToValue(stored, Ledger.class));
     } catch (JsonProcessingException e) {
       LOG.atWarn()
           .addKeyValue("name", pool)

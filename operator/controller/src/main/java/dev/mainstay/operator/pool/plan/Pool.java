@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *
  * @param deleted whether the resource is being deleted, or is gone already
  * @param config what its nodes were told last; empty if the ConfigMap is new, lost or damaged
+ * @param unreadable why a part of its spec cannot be read. Then nothing of the pool may change
  */
 public record Pool(
     String name,
@@ -24,7 +25,19 @@ public record Pool(
     boolean deleted,
     Optional<AddressPoolStatus> status,
     Optional<PoolConfig> config,
-    Ledger ledger) {
+    Ledger ledger,
+    Optional<String> unreadable) {
+  /** A pool whose spec can be read. */
+  public Pool(
+      String name,
+      AddressPoolSpec spec,
+      boolean deleted,
+      Optional<AddressPoolStatus> status,
+      Optional<PoolConfig> config,
+      Ledger ledger) {
+    this(name, spec, deleted, status, config, ledger, Optional.empty());
+  }
+
   /** The start of a message about it. */
   public String subject() {
     return "AddressPool " + name;

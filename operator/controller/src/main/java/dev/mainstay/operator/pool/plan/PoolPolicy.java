@@ -57,9 +57,12 @@ public final class PoolPolicy {
     Overlaps overlaps = Overlaps.of(nodes, named, offers, pools, cluster);
     AddressSet listed = named.minus(AddressSet.of(overlaps.skipped().keySet()));
     Optional<Problem> fault =
-        ranges
-            .mistake()
-            .map(mistake -> problem(pool, PoolReason.INVALID_RANGE, mistake))
+        unreadable(pool)
+            .or(
+                () ->
+                    ranges
+                        .mistake()
+                        .map(mistake -> problem(pool, PoolReason.INVALID_RANGE, mistake)))
             .or(() -> overlap(pool, overlaps))
             .or(() -> noSlot(nodes))
             .or(() -> noNodes(nodes))
@@ -130,6 +133,7 @@ public final class PoolPolicy {
     Optional<Problem> danger = unguarded(pool).or(() -> ipvs(nodes));
     Optional<Problem> problem =
         danger
+            .or(() -> unreadable(pool))
             .or(() -> overlap(pool, Overlaps.of(nodes, listed, offers, pools, cluster)))
             .or(() -> noSlot(nodes));
     // Only its agent can tell that a node has no IPVS.
@@ -151,6 +155,10 @@ public final class PoolPolicy {
         problem,
         Optional.of(ReservedPorts.of(endpoint, cluster)),
         address -> danger.isEmpty() && listed.contains(address));
+  }
+
+  private static Optional<Problem> unreadable(Pool pool) {
+    return pool.unreadable().map(message -> new Problem(PoolReason.SPEC_UNREADABLE, message));
   }
 
   private Optional<Problem> unguarded(Pool pool) {

@@ -1,0 +1,89 @@
+package dev.mainstay.operator.kube;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Reason;
+import dev.mainstay.operator.status.Truth;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells in the status and by an Event that a resource of any kind is {@link Unreadable}. */
+public record UnreadableReporter(KubernetesClient client, EventRecorder events, Clock clock) {
+  /** All kinds use the same reason. */
+  private static final Reason REASON = EndpointReason.SPEC_UNREADABLE;
+
+  private static final String NOT_CHECKED =
+      "This is not checked while the spec cannot be read. See the condition Stalled.";
+  private static final Map<ConditionType, Truth> VERDICT =
+      Map.of(
+          ConditionType.STALLED,
+          Truth.TRUE,
+          ConditionType.READY,
+          Truth.FALSE,
+          ConditionType.RECONCILING,
+          Truth.FALSE);
+
+  /**
+   * Does nothing if the status says so already, or if the resource has changed since it was read.
+   * Throws KubernetesClientException if the write fails otherwise.
+   */
+  public void report(CustomResource<?, ?> resource) {
+    String message = Unreadable.message(resource).orElseThrow();
+    var json = client.getKubernetesSerialization();
+    // The rest of the status stays: it has the ports, the backups and the permit of a drain.
+    ObjectNode status = json.convertValue(resource, ObjectNode.class).withObjectProperty("status");
+    List<Condition> before =
+        List.of(json.convertValue(status.withArrayProperty("conditions"), Condition[].class));
+    long generation = resource.getMetadata().getGeneration();
+    List<Condition> after = stalled(before, generation, message);
+    if (Set.copyOf(after).equals(Set.copyOf(before))) {
+      return;
+    }
+    status.put("observedGeneration", generation).putPOJO("conditions", after);
+    forbidDisruption(status);
+    ObjectMeta identity = StatusWriter.identity(resource);
+    identity.setResourceVersion(resource.getMetadata().getResourceVersion());
+    try {
+      StatusWriter.apply(
+          client,
+          json.convertValue(Map.of("metadata", identity, "status", status), resource.getClass()));
+      events.warning(resource, REASON, message);
+    } catch (KubernetesClientException e) {
+      if (!ServerSideApply.isConflict(e)) {
+        throw e;
+      }
+    }
+  }
+
+  private List<Condition> stalled(List<Condition> before, long generation, String message) {
+    var conditions = new ConditionSet(before, generation, clock);
+    Stream.of(ConditionType.values())
+        .filter(type -> !VERDICT.containsKey(type))
+        .filter(type -> before.stream().anyMatch(old -> old.type().equals(type.text())))
+        .forEach(type -> conditions.put(type, Truth.UNKNOWN, REASON, NOT_CHECKED));
+    VERDICT.forEach((type, truth) -> conditions.put(type, truth, REASON, message));
+    // Nobody would renew a later release's conditions, and they count towards the CRD's limit.
+    return conditions.toList().stream().filter(c -> c.reason().equals(REASON.text())).toList();
+  }
+
+  /** Scripts read these fields of an EtcdTopology before they take a node down. */
+  private static void forbidDisruption(ObjectNode status) {
+    if (status.get("disruption") instanceof ObjectNode disruption) {
+      disruption.put("allowed", false).put("reason", REASON.text()).put("message", NOT_CHECKED);
+      disruption.putArray("nodes");
+    }
+    status
+        .findParents("safeToDisrupt")
+        .forEach(member -> ((ObjectNode) member).put("safeToDisrupt", false));
+  }
+}
