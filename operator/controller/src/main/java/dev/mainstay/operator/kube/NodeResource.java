@@ -1,14 +1,12 @@
 package dev.mainstay.operator.kube;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -19,21 +17,22 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A v1 Node as the client parses it. Fields that are not declared here are skipped and take no
- * memory.
- */
-// Not chosen by kind, because the items of a list have none.
-@JsonDeserialize(using = JsonDeserializer.None.class)
+/** What Mainstay keeps of a Node. Its kubelet writes labels and addresses, so they have limits. */
 @Group("")
 @Version("v1")
 @Kind("Node")
 @Plural("nodes")
-@JsonIgnoreProperties(ignoreUnknown = true)
-public final class NodeResource implements HasMetadata {
+public final class NodeResource extends PartialResource {
+  static final int MAX_LABELS = 1000;
+  static final int MAX_ADDRESSES = 256;
+
+  /** That of a DNS name. */
+  static final int MAX_ADDRESS_LENGTH = 253;
+
+  private final boolean oversized;
   private final Node node;
   private final @Nullable String resourceVersion;
 
@@ -42,12 +41,19 @@ public final class NodeResource implements HasMetadata {
       @JsonProperty("metadata") Metadata metadata,
       @JsonProperty("spec") @Nullable Spec spec,
       @JsonProperty("status") @Nullable Status status) {
-    List<Address> addresses = status == null ? List.of() : orEmpty(status.addresses);
+    List<Address> listed = status == null ? List.of() : orEmpty(status.addresses);
+    List<Address> addresses =
+        listed.stream()
+            .filter(a -> a.address.length() <= MAX_ADDRESS_LENGTH)
+            .limit(MAX_ADDRESSES)
+            .toList();
+    NodeLabels labels = Objects.requireNonNullElseGet(metadata.labels, NodeLabels::new);
+    oversized = labels.cut || addresses.size() < listed.size();
     resourceVersion = metadata.resourceVersion;
     node =
         new Node(
             metadata.name == null ? "" : metadata.name, // a bookmark event has no name
-            shared(metadata.labels),
+            labels.kept,
             internalIps(addresses),
             addresses.stream().map(Address::address).toList(),
             spec == null ? List.of() : IpPrefix.parseAll(orEmpty(spec.podCIDRs)),
@@ -58,6 +64,11 @@ public final class NodeResource implements HasMetadata {
 
   private static boolean isTrue(@Nullable Status status, String condition) {
     return status != null && orEmpty(status.conditions).contains(new Condition(condition, "True"));
+  }
+
+  /** Whether labels or addresses were left out. */
+  boolean oversized() {
+    return oversized;
   }
 
   Node node() {
@@ -73,15 +84,6 @@ public final class NodeResource implements HasMetadata {
         .build();
   }
 
-  @Override
-  public void setMetadata(ObjectMeta metadata) {
-    throw new UnsupportedOperationException("Nodes are only read");
-  }
-
-  /** Does nothing. The client sets v1 on every listed object, and this class always has it. */
-  @Override
-  public void setApiVersion(String version) {}
-
   private static List<IpAddress> internalIps(List<Address> addresses) {
     Map<Family, IpAddress> first = new LinkedHashMap<>();
     addresses.stream()
@@ -91,24 +93,28 @@ public final class NodeResource implements HasMetadata {
     return List.copyOf(first.values());
   }
 
-  /** Thousands of Nodes share a few label values, so each text is kept once. */
-  private static Map<String, String> shared(@Nullable Map<String, String> labels) {
-    Map<String, String> shared = new HashMap<>();
-    if (labels != null) {
-      labels.forEach((key, value) -> shared.put(key.intern(), value.intern()));
-    }
-    return shared;
-  }
+  static final class NodeLabels {
+    private final Map<String, String> kept = new HashMap<>();
+    private boolean cut;
 
-  private static <T> List<T> orEmpty(@Nullable List<T> list) {
-    return Optional.ofNullable(list).orElse(List.of());
+    @JsonAnySetter
+    void add(String key, String value) {
+      // A kubelet cannot set these, and must not be able to push them out.
+      boolean restricted =
+          key.startsWith("node-role.kubernetes.io/")
+              || key.contains("node-restriction.kubernetes.io/");
+      if (restricted || kept.size() < MAX_LABELS) {
+        // Thousands of Nodes share a few label values, so each text is kept once.
+        kept.put(key.intern(), value.intern());
+      } else {
+        cut = true;
+      }
+    }
   }
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Metadata(
-      @Nullable String name,
-      @Nullable String resourceVersion,
-      @Nullable Map<String, String> labels) {}
+      @Nullable String name, @Nullable String resourceVersion, @Nullable NodeLabels labels) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Spec(@Nullable List<String> podCIDRs, boolean unschedulable) {}

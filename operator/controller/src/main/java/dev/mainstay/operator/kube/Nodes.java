@@ -1,12 +1,15 @@
 package dev.mainstay.operator.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.operator.status.EndpointReason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -24,6 +27,7 @@ public final class Nodes implements AutoCloseable {
   private final KubernetesClient client;
   private final SharedIndexInformer<NodeResource> informer;
   private final List<Consumer<List<Node>>> listeners = new CopyOnWriteArrayList<>();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
   public Nodes(KubernetesClient client) {
     this.client = client;
@@ -40,6 +44,31 @@ public final class Nodes implements AutoCloseable {
 
   public List<Node> all() {
     return informer.getStore().list().stream().map(NodeResource::node).toList();
+  }
+
+  public boolean has(String name) {
+    return informer.getStore().getByKey(name) != null;
+  }
+
+  /** Records an Event for each Node that has gone past a limit since the last call. */
+  public void warnOfOversized(EventRecorder events) {
+    List<NodeResource> oversized =
+        informer.getStore().list().stream().filter(NodeResource::oversized).toList();
+    warned.retainAll(oversized.stream().map(resource -> resource.node().name()).toList());
+    for (NodeResource resource : oversized) {
+      String name = resource.node().name();
+      if (warned.add(name)) {
+        events.warning(
+            resource,
+            EndpointReason.NODE_TOO_LARGE,
+            "Node %s: Mainstay reads %d of metadata.labels, and %d of status.addresses with up to %d characters each. It ignores the rest, so remove what the node does not need."
+                .formatted(
+                    name,
+                    NodeResource.MAX_LABELS,
+                    NodeResource.MAX_ADDRESSES,
+                    NodeResource.MAX_ADDRESS_LENGTH));
+      }
+    }
   }
 
   /** Reads one Node from the API server instead of the cache; empty if it does not exist. */

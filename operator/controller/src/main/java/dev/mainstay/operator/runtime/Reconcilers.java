@@ -2,7 +2,6 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
-import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.kube.LoopGuard;
@@ -80,14 +79,13 @@ final class Reconcilers implements AutoCloseable {
     start();
     pools = startPools.get();
     upkeep =
-        Thread.ofVirtual()
-            .name("upkeep")
-            .start(() -> keepUp(token, definitions, endpoint.peers(), drains));
+        Thread.ofVirtual().name("upkeep").start(() -> keepUp(token, definitions, endpoint, drains));
   }
 
   private static void keepUp(
-      TokenSecret token, Definitions definitions, PeerTransitions peers, DrainGuard drains) {
+      TokenSecret token, Definitions definitions, EndpointDependencies on, DrainGuard drains) {
     var peerGuard = new LoopGuard("other replicas");
+    var nodeGuard = new LoopGuard("nodes");
     var tokenGuard = new LoopGuard("status token");
     var definitionGuard = new LoopGuard("definitions");
     var drainGuard = new LoopGuard("drain guard");
@@ -97,7 +95,8 @@ final class Reconcilers implements AutoCloseable {
           definitionGuard.run(definitions::check);
         }
         Thread.sleep(ROUND);
-        peerGuard.run(peers::refresh);
+        peerGuard.run(on.peers()::refresh);
+        nodeGuard.run(() -> on.nodes().warnOfOversized(on.events()));
         drainGuard.run(drains::cleanUp);
         if (round % ROUNDS_PER_TOKEN_LOOK == 0) {
           tokenGuard.run(token::keep);

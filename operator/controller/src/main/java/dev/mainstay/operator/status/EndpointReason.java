@@ -104,6 +104,7 @@ public enum EndpointReason implements Reason {
   ADOPTED("Adopted"),
   LEFT_BEHIND("LeftBehind"),
   SWITCHOVER_REFUSED("SwitchoverRefused"),
+  NODE_TOO_LARGE("NodeTooLarge"),
   DEFINITION_OUTDATED("DefinitionOutdated");
 
   private final String text;

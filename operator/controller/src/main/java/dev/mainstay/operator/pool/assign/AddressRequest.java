@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * is empty.
  *
  * @param addresses at most one of each family
- * @param mistake why its addresses cannot be read
+ * @param mistake why its addresses cannot be read, or which limit it exceeds
  */
 public record AddressRequest(
     List<IpAddress> addresses,
@@ -28,11 +28,36 @@ public record AddressRequest(
     Optional<String> mistake) {
   public static final String POOL = "mainstay.dev/pool";
   public static final String SHARING_KEY = "mainstay.dev/sharing-key";
-  private static final List<String> METALLB = List.of("metallb.io/", "metallb.universe.tf/");
+
+  /** Characters of a text. Two IPv6 addresses need 91. */
+  public static final int MAX_TEXT = 1024;
+
+  /** More than a cluster has node ports by default. */
+  public static final int MAX_PORTS = 5000;
+
+  // In each list, the first annotation that is given counts.
+  private static final List<String> FOR_ADDRESSES =
+      List.of(
+          Labels.ADDRESSES,
+          "metallb.io/loadBalancerIPs",
+          "metallb.universe.tf/loadBalancerIPs",
+          "kube-vip.io/loadbalancerIPs");
+  private static final List<String> FOR_POOL =
+      List.of(POOL, "metallb.io/address-pool", "metallb.universe.tf/address-pool");
+  private static final List<String> FOR_SHARING =
+      List.of(SHARING_KEY, "metallb.io/allow-shared-ip", "metallb.universe.tf/allow-shared-ip");
 
   /** {@code name}: where the Service says it, for messages. */
   public record Field(String name, String value) {
     static final Field NONE = new Field("", "");
+
+    static Field of(String name, String text) {
+      return new Field(name, text.length() > MAX_TEXT ? text : text.strip());
+    }
+
+    boolean tooLong() {
+      return value.length() > MAX_TEXT;
+    }
 
     boolean given() {
       return !value.isEmpty();
@@ -44,21 +69,42 @@ public record AddressRequest(
     }
   }
 
+  public static boolean reads(String annotation) {
+    return FOR_ADDRESSES.contains(annotation)
+        || FOR_POOL.contains(annotation)
+        || FOR_SHARING.contains(annotation);
+  }
+
   static AddressRequest of(Service service, List<Family> families) {
-    String old = Objects.requireNonNullElse(service.getSpec().getLoadBalancerIP(), "").strip();
-    Field asked =
-        annotation(service, Labels.ADDRESSES, "loadBalancerIPs")
-            .or(() -> annotation(service, "kube-vip.io/loadbalancerIPs"))
-            .orElse(new Field("spec.loadBalancerIP", old));
-    List<String> texts = asked.given() ? List.of(asked.value().split("\\s*,\\s*", -1)) : List.of();
+    String old = Objects.requireNonNullElse(service.getSpec().getLoadBalancerIP(), "");
+    Field asked = annotation(service, FOR_ADDRESSES).orElse(Field.of("spec.loadBalancerIP", old));
+    Field pool = annotation(service, FOR_POOL).orElse(Field.NONE);
+    Field key = annotation(service, FOR_SHARING).orElse(Field.NONE);
+    List<String> texts =
+        asked.given() && !asked.tooLong()
+            ? List.of(asked.value().split("\\s*,\\s*", -1))
+            : List.of();
     List<IpAddress> addresses = IpAddress.parseAll(texts);
     Optional<String> mistake = mistake(texts, addresses, families).map(why -> asked + " " + why);
     return new AddressRequest(
         mistake.isEmpty() ? addresses : List.of(),
         asked,
-        annotation(service, POOL, "address-pool").orElse(Field.NONE),
-        annotation(service, SHARING_KEY, "allow-shared-ip").orElse(Field.NONE).value(),
-        mistake);
+        pool,
+        key.value(),
+        excess(service, List.of(asked, pool, key)).or(() -> mistake));
+  }
+
+  private static Optional<String> excess(Service service, List<Field> texts) {
+    if (service.getSpec().getPorts().size() > MAX_PORTS) {
+      return Optional.of(
+          "spec.ports has more than %d entries, and Mainstay does not serve them all. Split it into Services with the same annotation %s."
+              .formatted(MAX_PORTS, SHARING_KEY));
+    }
+    return texts.stream()
+        .filter(Field::tooLong)
+        .findFirst()
+        .map(
+            text -> "%s has more than %d characters. Shorten it.".formatted(text.name(), MAX_TEXT));
   }
 
   private static Optional<String> mistake(
@@ -96,16 +142,14 @@ public record AddressRequest(
             "has an address of a family that spec.ipFamilies lacks. Take it out, or, in a dual-stack cluster, set spec.ipFamilyPolicy to RequireDualStack.");
   }
 
-  private static Optional<Field> annotation(Service service, String own, String ofMetalLb) {
-    return Stream.concat(Stream.of(own), METALLB.stream().map(prefix -> prefix + ofMetalLb))
-        .flatMap(key -> annotation(service, key).stream())
+  private static Optional<Field> annotation(Service service, List<String> keys) {
+    return keys.stream()
+        .flatMap(
+            key ->
+                Stream.ofNullable(Labels.annotation(service, key))
+                    .map(text -> Field.of("annotation " + key, text)))
+        .filter(Field::given)
         .findFirst();
-  }
-
-  private static Optional<Field> annotation(Service service, String key) {
-    return Optional.ofNullable(Labels.annotation(service, key))
-        .map(value -> new Field("annotation " + key, value.strip()))
-        .filter(Field::given);
   }
 
   Optional<IpAddress> address(Family family) {

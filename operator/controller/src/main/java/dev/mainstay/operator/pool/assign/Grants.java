@@ -1,5 +1,6 @@
 package dev.mainstay.operator.pool.assign;
 
+import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolPolicy;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -14,6 +15,12 @@ import java.util.stream.Stream;
 
 /** The addresses that are given so far in one round. A Service has at most one of each family. */
 final class Grants {
+  /** A port takes up to 11 bytes of its pool's ConfigMap, which has 1 MiB. */
+  private static final int MOST_PORTS_IN_POOL = 80_000;
+
+  /** A Service with so few does not suffer for the large ones. */
+  private static final int FEW_PORTS = 32;
+
   private record Key(String uid, Family family) {}
 
   private final Map<Key, Grant> byService = new LinkedHashMap<>();
@@ -59,11 +66,34 @@ final class Grants {
   /** Why the Service cannot use the address beside those that have it; empty if it can. */
   Optional<Problem> objection(Grant wanted) {
     return Sharing.objection(
-        wanted,
+            wanted,
+            all()
+                .filter(grant -> grant.address().equals(wanted.address()))
+                .map(Grant::service)
+                .filter(user -> !user.uid().equals(wanted.service().uid()))
+                .toList())
+        .or(() -> tooManyPorts(wanted));
+  }
+
+  private Optional<Problem> tooManyPorts(Grant wanted) {
+    Request service = wanted.service();
+    Pool pool = wanted.offer().pool();
+    if (service.ports().size() <= FEW_PORTS) {
+      return Optional.empty();
+    }
+    int used =
         all()
-            .filter(grant -> grant.address().equals(wanted.address()))
+            .filter(grant -> grant.offer().pool().name().equals(pool.name()))
             .map(Grant::service)
-            .filter(user -> !user.uid().equals(wanted.service().uid()))
-            .toList());
+            .filter(user -> !user.uid().equals(service.uid()))
+            .mapToInt(user -> user.ports().size())
+            .sum();
+    return used + service.ports().size() * service.families().size() <= MOST_PORTS_IN_POOL
+        ? Optional.empty()
+        : Optional.of(
+            new Problem(
+                PoolReason.POOL_FULL,
+                "with its spec.ports, %s would serve more than %d ports. Remove some, or use another pool."
+                    .formatted(pool.subject(), MOST_PORTS_IN_POOL)));
   }
 }

@@ -58,13 +58,7 @@ public record Request(
         service.getMetadata().getUid(),
         families,
         "RequireDualStack".equals(spec.getIpFamilyPolicy()),
-        spec.getPorts().stream()
-            .map(
-                p ->
-                    ServicePort.of(
-                        p.getPort() + "/" + Objects.requireNonNullElse(p.getProtocol(), "TCP")))
-            .sorted()
-            .toList(),
+        PortList.of(spec),
         Optional.ofNullable(spec.getHealthCheckNodePort())
             .filter(_ -> "Local".equals(spec.getExternalTrafficPolicy())),
         new TreeMap<>(Objects.requireNonNullElse(spec.getSelector(), Map.of())),

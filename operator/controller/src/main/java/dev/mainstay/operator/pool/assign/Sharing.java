@@ -7,6 +7,7 @@ import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.ServicePort;
 import dev.mainstay.operator.status.PoolReason;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +23,24 @@ final class Sharing {
         .reserved()
         .map(reserved -> onEndpoint(wanted, reserved))
         .orElseGet(() -> users.stream().flatMap(user -> onRange(wanted, user).stream()).findFirst())
-        .or(() -> users.stream().flatMap(user -> portTaken(wanted, user).stream()).findFirst());
+        .or(() -> users.stream().flatMap(user -> portTaken(wanted, user).stream()).findFirst())
+        .or(() -> unknownPorts(wanted, users));
+  }
+
+  /** Ports past the limit are not read, so they could be those of a neighbour or of the API. */
+  private static Optional<Problem> unknownPorts(Grant wanted, List<Request> users) {
+    if (users.isEmpty() && wanted.offer().reserved().isEmpty()) {
+      return Optional.empty();
+    }
+    return Stream.concat(Stream.of(wanted.service()), users.stream())
+        .filter(service -> service.ports().size() > AddressRequest.MAX_PORTS)
+        .findFirst()
+        .flatMap(
+            service ->
+                problem(
+                    PoolReason.ADDRESS_TAKEN,
+                    "%s has more than %d ports, so it cannot share %s. Remove some, or ask for another address."
+                        .formatted(service.subject(), AddressRequest.MAX_PORTS, wanted.address())));
   }
 
   /**
@@ -133,7 +151,7 @@ final class Sharing {
 
   private static Optional<Problem> portTaken(Grant wanted, Request user) {
     Optional<ServicePort> port =
-        wanted.service().ports().stream().filter(user.ports()::contains).findFirst();
+        wanted.service().ports().stream().filter(new HashSet<>(user.ports())::contains).findFirst();
     return port.map(
         taken ->
             new Problem(

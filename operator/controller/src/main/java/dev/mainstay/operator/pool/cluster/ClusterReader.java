@@ -60,7 +60,7 @@ public final class ClusterReader implements AutoCloseable {
     this.nanos = nanos;
     rangesRead = nanos.getAsLong() - RANGES_KEPT.toNanos();
     endpoints = Informers.started(client.resources(ControlPlaneEndpoint.class), onChange);
-    localEndpoints = new LocalEndpoints(client, onChange);
+    localEndpoints = new LocalEndpoints(client, nodes::has, onChange);
     nodes.onChange(_ -> onChange.run());
   }
 

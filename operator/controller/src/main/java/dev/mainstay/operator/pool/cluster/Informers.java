@@ -2,6 +2,7 @@ package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.kube.OnChange;
 import dev.mainstay.operator.status.RootCause;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import org.slf4j.Logger;
@@ -11,6 +12,12 @@ import org.slf4j.LoggerFactory;
 public final class Informers {
   private static final Logger LOG = LoggerFactory.getLogger(Informers.class);
   private static final long NO_RESYNC = 0;
+
+  /**
+   * Objects in one page of a list of tenants' objects. The client has the text of a page in the
+   * heap twice, and the 1.5 MiB that etcd stores of an object can be 9 MiB of JSON.
+   */
+  static final long PAGE = 3;
 
   private Informers() {}
 
@@ -28,7 +35,7 @@ public final class Informers {
     informer.exceptionHandler(
         (_, error) -> {
           LOG.atWarn()
-              .addKeyValue("kind", informer.getApiTypeClass().getSimpleName())
+              .addKeyValue("kind", HasMetadata.getKind(informer.getApiTypeClass()))
               .addKeyValue("error", RootCause.of(error))
               .log("{} until this kind can be listed", consequence);
           return true;

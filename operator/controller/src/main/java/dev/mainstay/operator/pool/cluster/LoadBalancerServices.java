@@ -23,11 +23,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LoadBalancerServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerServices.class);
-  private static final long PAGE = 50;
 
   private final KubernetesClient client;
   private final boolean withoutClass;
-  private final SharedIndexInformer<Service> informer;
+  private final SharedIndexInformer<ServiceResource> informer;
   private final OwnWrites<Service> written = new OwnWrites<>();
 
   /** Names by uid of the Services of the last round, which may have conditions. */
@@ -39,13 +38,14 @@ public final class LoadBalancerServices implements AutoCloseable {
   public LoadBalancerServices(KubernetesClient client, boolean withoutClass, Runnable onChange) {
     this.client = client;
     this.withoutClass = withoutClass;
+    client.getKubernetesSerialization().registerKubernetesResource(ServiceResource.class);
     informer =
         Informers.started(
             client
-                .services()
+                .resources(ServiceResource.class)
                 .inAnyNamespace()
                 .withField("spec.type", "LoadBalancer")
-                .withLimit(PAGE),
+                .withLimit(Informers.PAGE),
             onChange);
   }
 
@@ -68,7 +68,9 @@ public final class LoadBalancerServices implements AutoCloseable {
     Map<IpAddress, String> strangers = new HashMap<>();
     Map<String, List<String>> missing = new HashMap<>(known);
     leases.forEach(lease -> missing.put(lease.uid(), List.of(lease.namespace(), lease.name())));
-    for (Service service : written.over(informer.getStore().list())) {
+    List<Service> cached =
+        informer.getStore().list().stream().map(ServiceResource::service).toList();
+    for (Service service : written.over(cached)) {
       if (Request.isServed(service, withoutClass)) {
         served.add(service);
         missing.remove(service.getMetadata().getUid());
@@ -79,11 +81,16 @@ public final class LoadBalancerServices implements AutoCloseable {
     }
     missing.forEach(
         (uid, name) -> {
-          Service live =
-              client.services().inNamespace(name.getFirst()).withName(name.getLast()).get();
-          if (live == null || !uid.equals(live.getMetadata().getUid())) {
+          ServiceResource found =
+              client
+                  .resources(ServiceResource.class)
+                  .inNamespace(name.getFirst())
+                  .withName(name.getLast())
+                  .get();
+          if (found == null || !uid.equals(found.getMetadata().getUid())) {
             return;
           }
+          Service live = found.service();
           if (Request.isServed(live, withoutClass)) {
             served.add(live);
           } else {
@@ -109,7 +116,9 @@ public final class LoadBalancerServices implements AutoCloseable {
         .map(all -> all.stream().map(a -> Map.of("ip", a.toString(), "ipMode", "VIP")).toList())
         .ifPresent(ingress -> status.put("loadBalancer", Map.of("ingress", ingress)));
     try {
-      written.add(service, MergePatch.status(client, service, status));
+      // The class of the object decides how much of the answer is kept.
+      var read = client.getKubernetesSerialization().convertValue(service, ServiceResource.class);
+      written.add(service, MergePatch.status(client, read, status).service());
       return true;
     } catch (KubernetesClientException e) {
       if (!MergePatch.isOutdated(e)) {

@@ -2,15 +2,18 @@ package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.ServicePods;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,30 +23,32 @@ import org.jspecify.annotations.Nullable;
  * work if the slices cannot be read.
  */
 final class LocalEndpoints implements AutoCloseable {
-  private static final String SERVICE = "kubernetes.io/service-name";
-  private static final long PAGE = 20;
 
   /** A new pool chooses its nodes in its first round, so a round waits this long for the list. */
   private static final Duration FIRST_LIST = Duration.ofSeconds(2);
 
   private final KubernetesClient client;
   private final Runnable onChange;
-  private List<String> watched = List.of();
-  private @Nullable SharedIndexInformer<EndpointSlice> informer;
+  private final Predicate<String> isNode;
+  private Set<String> watched = Set.of();
+  private @Nullable SharedIndexInformer<SliceResource> informer;
   private Map<String, ServicePods> known = Map.of();
 
-  LocalEndpoints(KubernetesClient client, Runnable onChange) {
+  LocalEndpoints(KubernetesClient client, Predicate<String> isNode, Runnable onChange) {
+    client.getKubernetesSerialization().registerKubernetesResource(SliceResource.class);
+    this.isNode = isNode;
     this.client = client;
     this.onChange = onChange;
   }
 
   /** By namespace/name. The last result stays until a new watch has its list. */
   Map<String, ServicePods> read(Collection<Request> services) {
-    List<String> names =
-        services.stream().filter(Request::local).map(Request::name).distinct().sorted().toList();
+    List<Request> local = services.stream().filter(Request::local).toList();
+    Set<String> names =
+        local.stream().map(s -> s.namespace() + "/" + s.name()).collect(Collectors.toSet());
     if (!names.equals(watched)) {
       close();
-      informer = names.isEmpty() ? null : watch(names);
+      informer = names.isEmpty() ? null : watch(local, new Store(names));
       watched = names;
     }
     if (informer == null) {
@@ -53,23 +58,27 @@ final class LocalEndpoints implements AutoCloseable {
           informer.getStore().list().stream()
               .collect(
                   Collectors.groupingBy(
-                      LocalEndpoints::service,
-                      Collectors.collectingAndThen(Collectors.toList(), ServicePods::of)));
+                      SliceResource::service,
+                      Collectors.mapping(
+                          SliceResource::pods,
+                          Collectors.collectingAndThen(Collectors.toList(), ServicePods::union))));
     }
     return known;
   }
 
-  private SharedIndexInformer<EndpointSlice> watch(List<String> names) {
+  private SharedIndexInformer<SliceResource> watch(List<Request> local, Store store) {
     var slices =
         client
-            .resources(EndpointSlice.class)
+            .resources(SliceResource.class)
             .inAnyNamespace()
-            .withLabelIn(SERVICE, names.toArray(String[]::new))
-            .withLimit(PAGE);
+            .withLabelIn(
+                SliceResource.SERVICE,
+                local.stream().map(Request::name).distinct().toArray(String[]::new))
+            .withLimit(Informers.PAGE);
     var listed = new CountDownLatch(1);
-    SharedIndexInformer<EndpointSlice> started =
+    SharedIndexInformer<SliceResource> started =
         Informers.retrying(slices, onChange, "the pools do not follow the pods of Local Services");
-    var _ = started.start().thenRun(listed::countDown).thenRun(onChange);
+    var _ = started.itemStore(store).start().thenRun(listed::countDown).thenRun(onChange);
     try {
       var _ = listed.await(FIRST_LIST.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -78,8 +87,19 @@ final class LocalEndpoints implements AutoCloseable {
     return started;
   }
 
-  private static String service(EndpointSlice slice) {
-    return slice.getMetadata().getNamespace() + "/" + slice.getMetadata().getLabels().get(SERVICE);
+  /** The selector also matches the slices of any other namespace with a Service of such a name. */
+  private final class Store extends BasicItemStore<SliceResource> {
+    private final Set<String> services;
+
+    Store(Set<String> services) {
+      super(Cache::metaNamespaceKeyFunc);
+      this.services = services;
+    }
+
+    @Override
+    public @Nullable SliceResource put(String key, SliceResource slice) {
+      return services.contains(slice.service()) ? super.put(key, slice.on(isNode)) : remove(key);
+    }
   }
 
   @Override

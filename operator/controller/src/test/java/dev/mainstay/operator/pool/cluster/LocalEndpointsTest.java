@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Execution;
 @Execution(CONCURRENT)
 class LocalEndpointsTest {
   private static final Request WEB = Request.of(Services.of("web", "local=web"));
+  private static final Request NAMESAKE = Request.of(Services.of("web", "namespace=other"));
   private static final Request DNS = Request.of(Services.of("dns", "local=dns"));
   private static final Request MAIL = Request.of(Services.of("mail", ""));
 
@@ -26,9 +27,9 @@ class LocalEndpointsTest {
   void followsOnlyLocalServicesAndOutlastsAMissingRight(@TempDir Path folder) throws Exception {
     try (var api = new StandInApi(folder);
         KubernetesClient client = api.client();
-        var endpoints = new LocalEndpoints(client, () -> {})) {
+        var endpoints = new LocalEndpoints(client, _ -> true, () -> {})) {
       // When
-      List.of(WEB, DNS, MAIL).forEach(service -> createSlice(client, service));
+      List.of(NAMESAKE, WEB, DNS, MAIL).forEach(service -> createSlice(client, service));
 
       // Then
       awaitKnown(endpoints, List.of(WEB, MAIL), "shop/web");

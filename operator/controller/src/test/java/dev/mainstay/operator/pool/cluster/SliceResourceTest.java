@@ -1,14 +1,29 @@
-package dev.mainstay.operator.pool.plan;
+package dev.mainstay.operator.pool.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import dev.mainstay.operator.pool.plan.ServicePods;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ServicePodsTest {
+class SliceResourceTest {
+  @Test
+  void keepsRealNodesAndFewInventedOnes() {
+    var endpoints =
+        IntStream.range(0, 1000)
+            .mapToObj(i -> new ServicePods.Endpoint("node-" + i, null))
+            .toList();
+    var slice = new SliceResource(new SliceResource.Metadata("shop", "a", "1", null), endpoints);
+
+    ServicePods pods = slice.on("node-999"::equals).pods();
+
+    assertThat(pods.ready()).hasSize(9).contains("node-999");
+    assertThat(pods.serving()).hasSize(9).contains("node-999");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -23,9 +38,10 @@ class ServicePodsTest {
           null                                                        | []  | []
           """)
   void readsTheNodesOfEndpoints(String endpoints, String ready, String serving) {
-    var slice = Serialization.unmarshal("endpoints: " + endpoints, EndpointSlice.class);
+    var slice =
+        Serialization.unmarshal("metadata: {}\nendpoints: " + endpoints, SliceResource.class);
 
-    ServicePods pods = ServicePods.of(List.of(slice));
+    ServicePods pods = slice.pods();
 
     assertThat(pods.ready()).hasToString(ready);
     assertThat(pods.serving()).hasToString(serving);
