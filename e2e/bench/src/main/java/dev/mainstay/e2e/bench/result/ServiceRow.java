@@ -21,6 +21,9 @@ public enum ServiceRow {
   IDLE_CLUSTER(MAINSTAY, 1, "64 addresses in use, idle, Cluster"),
   IDLE_LOCAL(MAINSTAY, 1, "64 addresses in use, idle, Local"),
   OTHER_SERVICES(MAINSTAY, 1, "5 000 Services of other types"),
+  OTHER_CLASS(MAINSTAY, 5, "a new Service beside 2 000 of another class"),
+  LARGE_OTHER_CLASS(MAINSTAY, 5, "a new Service beside 400 large ones of another class"),
+  LARGE_OWN_CLASS(MAINSTAY, 5, "a new Service beside 400 large ones of Mainstay's class"),
   LARGE_RANGES(MAINSTAY, 1, "pools of three sizes with 5 Services each, idle"),
   MANY_SERVICES(MAINSTAY, 100, "Services created one after the other in a /24"),
   MANY_NODES(MAINSTAY, 1, "a new pool with the default selector among 500 Nodes");

@@ -30,6 +30,8 @@ public final class ServicesSection {
       - **Idle** is the pool's pod on each node for a minute, without kube-proxy: its share of one core, and its working set.
       - The 5 000 Services are headless and have no selector. The memory is the highest working set of the operator's leader
         in the half minute before and after them.
+      - A large Service has 250 kB in the annotation that asks for an address. A row "beside" other Services has a result
+        only if the operator's leader has neither restarted nor changed.
       - The rows with a /24 or with 500 Nodes have pools of their own, in a dual-stack cluster whose nodes are also in a /16.
         The three pools run in the same minute, and each figure is the mean of a pool's pods.
       - Of the 500 Nodes, 495 have no machine and are not ready. The memory is measured as for the 5 000 Services.
@@ -100,6 +102,8 @@ public final class ServicesSection {
       case POWER_KUBE_VIP, POWER_METALLB -> tenTimes(times, ServiceRow.POWER, all);
       case NO_API_KUBE_VIP, NO_API_METALLB -> tenTimes(times, ServiceRow.NO_API, all);
       case CREATE_CLUSTER, CREATE_LOCAL -> verdict("p99 3 s", times.p99() <= 3000);
+      case OTHER_CLASS, LARGE_OTHER_CLASS, LARGE_OWN_CLASS ->
+          verdict("p99 5 s, no restart", times.p99() <= 5000);
       default -> "";
     };
   }

@@ -145,6 +145,7 @@ public final class ServicesBenchMain {
     var changes = new ServiceChanges(mainstay, pool, api);
     var costs = new Costs(mainstay, pool, api);
     var large = new LargePools(pool.pools(), costs, changes);
+    var crowd = new ForeignServices(api, costs, changes);
     Balancer balancer = pool;
     if (row.needsWideSubnets()) {
       large.remove();
@@ -162,6 +163,9 @@ public final class ServicesBenchMain {
       case IDLE_CLUSTER -> costs.idle(false);
       case IDLE_LOCAL -> costs.idle(true);
       case OTHER_SERVICES -> costs.otherServices();
+      case OTHER_CLASS -> crowd.beside(2000, "example.com/other", 0, runs);
+      case LARGE_OTHER_CLASS -> crowd.beside(400, "example.com/other", 250_000, runs);
+      case LARGE_OWN_CLASS -> crowd.beside(400, "mainstay.dev/vrrp", 250_000, runs);
       case LARGE_RANGES -> large.sizes();
       case MANY_SERVICES -> large.manyServices(runs);
       case MANY_NODES -> large.manyNodes();
