@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Processes on the holder fail or are replaced under 200 new connections per second. */
+/** Processes on the holder fail or are replaced under up to 200 new connections per second. */
 @RequiresDocker
 class LoadBalancerE2E {
   private Mainstay mainstay;
@@ -136,7 +136,7 @@ class LoadBalancerE2E {
   private static OutageProbe probe(Mainstay mainstay) {
     return OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT)
         .every(Duration.ofMillis(5))
-        .patient()
+        .asLoad()
         .start();
   }
 }

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +42,11 @@ final class Scene implements AutoCloseable {
   private final Instant began = Instant.now();
   private @Nullable AddressTimeline timeline;
 
-  private Scene(Mainstay mainstay, Duration pace, Duration timeout) {
+  private Scene(Mainstay mainstay, UnaryOperator<OutageProbe.Builder> client) {
     this.mainstay = mainstay;
     this.addresses = AddressWatch.start(mainstay.cluster(), mainstay.virtualIp());
     this.neighbour = NeighbourWatch.start(mainstay.virtualIp());
-    this.probe =
-        OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT).every(pace).timeout(timeout).start();
+    this.probe = client.apply(OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT)).start();
     this.holder = mainstay.holder();
   }
 
@@ -57,11 +57,12 @@ final class Scene implements AutoCloseable {
 
   /** The same in a healthy cluster of the caller. */
   static Scene begin(Mainstay mainstay) {
-    return new Scene(mainstay, Duration.ofMillis(20), Duration.ofSeconds(1));
+    return new Scene(mainstay, UnaryOperator.identity());
   }
 
   /**
-   * For changes that clients must not notice. Opens 100 connections per second, with 5 s for each.
+   * For changes that clients must not notice. Opens up to 100 connections per second, with 5 s for
+   * each.
    */
   static Scene underLoad() {
     return underLoad(SharedCluster.settled());
@@ -69,7 +70,7 @@ final class Scene implements AutoCloseable {
 
   /** The same in a healthy cluster of the caller. */
   static Scene underLoad(Mainstay mainstay) {
-    return new Scene(mainstay, Duration.ofMillis(10), Duration.ofSeconds(5));
+    return new Scene(mainstay, client -> client.every(Duration.ofMillis(10)).asLoad());
   }
 
   Mainstay mainstay() {

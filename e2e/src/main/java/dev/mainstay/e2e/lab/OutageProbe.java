@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a new TLS connection at a fixed pace and requests {@code /version}. It never waits for
- * earlier attempts, so a slow answer cannot hide the failures after it. The probe knows nothing
- * about the operator and shares no code with it.
+ * earlier attempts, so a slow answer cannot hide the failures after it; but see {@link
+ * Builder#asLoad}. The probe knows nothing about the operator and shares no code with it.
  */
 public final class OutageProbe implements AutoCloseable {
   private static final int WARM_UP_ATTEMPTS = 100;
@@ -33,7 +34,11 @@ public final class OutageProbe implements AutoCloseable {
 
   private static final long ON_TIME_NANOS = 20_000_000;
 
+  /** So few that a slow machine answers them all well within the time limit. */
+  static final int OPEN_UNDER_LOAD = 16;
+
   private final HttpAttempt target;
+  private final Semaphore open;
   private final Duration pace;
   private final Duration timeout;
   private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
@@ -45,8 +50,9 @@ public final class OutageProbe implements AutoCloseable {
   private volatile @Nullable Instant lastFailure;
   private final Thread pacer;
 
-  private OutageProbe(HttpAttempt target, Duration pace, Duration timeout) {
+  private OutageProbe(HttpAttempt target, Duration pace, Duration timeout, int mostOpen) {
     this.target = target;
+    this.open = new Semaphore(mostOpen);
     this.pace = pace;
     this.timeout = timeout;
     this.pacer = Thread.ofPlatform().name("outage-probe").daemon().unstarted(this::run);
@@ -70,6 +76,7 @@ public final class OutageProbe implements AutoCloseable {
     private String path = "/version";
 
     private boolean secure = true;
+    private int mostOpen = Integer.MAX_VALUE;
 
     private Builder(String address, int port) {
       this.address = address;
@@ -98,6 +105,16 @@ public final class OutageProbe implements AutoCloseable {
      */
     public Builder patient() {
       return timeout(Duration.ofSeconds(5));
+    }
+
+    /**
+     * Like {@link #patient}, for a pace that may be more than the machine can carry. Attempts are
+     * left out while many are open, or else the probe's own backlog would cause time-outs. Each
+     * request that is lost still fails, but the length of an outage is not exact.
+     */
+    public Builder asLoad() {
+      this.mostOpen = OPEN_UNDER_LOAD;
+      return patient();
     }
 
     /** Sets how long {@link #start} waits for a calm machine. The default is a minute. */
@@ -146,7 +163,7 @@ public final class OutageProbe implements AutoCloseable {
                       Family.hostPort(address, port), WARM_UP_ATTEMPTS, WARM_UP_LIMIT.toSeconds()));
         }
       }
-      var probe = new OutageProbe(attempt, pace, timeout);
+      var probe = new OutageProbe(attempt, pace, timeout, mostOpen);
       Evidence.add("probe-%s-%d.txt".formatted(address, port), probe::record);
       probe.pacer.start();
       probe.awaitCalm(calmLimit);
@@ -188,7 +205,11 @@ public final class OutageProbe implements AutoCloseable {
     if (began - plannedNanos > timeout.toNanos()) {
       return; // A late attempt would only add load to a busy machine. The report has the lateness.
     }
+    if (!open.tryAcquire()) {
+      return;
+    }
     @Nullable Failure failure = target.run();
+    open.release();
     if (!counts) {
       boolean calm = failure == null && began - plannedNanos < ON_TIME_NANOS;
       var _ = calmAttempts.updateAndGet(n -> calm ? n + 1 : 0);

@@ -124,6 +124,21 @@ class OutageProbeTest {
     }
   }
 
+  @Test
+  void loadDoesNotPileUpOnAServerThatHangsAndStillFails() {
+    // Given
+    try (OutageProbe probe = OutageProbe.to("127.0.0.1", port).asLoad().start()) {
+      // When
+      delayMillis.set(10_000);
+      Waiting.sleep(Duration.ofSeconds(1));
+      OutageReport report = probe.stop();
+
+      // Then
+      assertThat(report.failuresByKind()).containsOnlyKeys(Failure.TIMEOUT);
+      assertThat(report.failed()).isBetween(1, OutageProbe.OPEN_UNDER_LOAD);
+    }
+  }
+
   private OutageProbe probe() {
     return OutageProbe.to("127.0.0.1", port)
         .every(Duration.ofMillis(20))
