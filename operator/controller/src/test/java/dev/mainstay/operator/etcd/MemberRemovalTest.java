@@ -165,6 +165,20 @@ class MemberRemovalTest {
     }
   }
 
+  @Test
+  void deletedNodeThatTheProbesStillKnowIsNoNewNode() {
+    // Given
+    cluster.etcd.part(3).fate = Fate.DOWN;
+    cluster.seconds(30);
+
+    // When
+    cluster.uids.remove("cp-3");
+    cluster.seconds(1);
+
+    // Then
+    assertThat(cluster.notes).contains(BLOCKS).doesNotContain("new Node");
+  }
+
   /** kubeadm promotes the member before the kubelet registers the Node. */
   @Test
   void memberThatNeverHadANodeMayBeJoiningUntilItIsDead() {

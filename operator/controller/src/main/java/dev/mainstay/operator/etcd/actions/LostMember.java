@@ -61,8 +61,9 @@ record LostMember(RepairFacts facts, Finding member) {
   }
 
   Note note() {
+    // The last round of probes may be older than the deletion.
     String earlyJoin =
-        member.node() == null
+        member.node() == null || RepairFacts.DELETED.equals(facts.nodeUids().get(member.node()))
             ? "If a join was tried already, run kubeadm reset on that machine, wait for the removal, and join again."
             : "The new Node %s has its name or address, and can make it look alive. If that is a new machine, run kubeadm reset there, delete that Node, wait for the removal, and join again."
                 .formatted(member.node());
