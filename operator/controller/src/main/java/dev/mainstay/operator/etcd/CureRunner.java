@@ -124,7 +124,7 @@ final class CureRunner {
             : null;
     switch (step) {
       case CureStep.Wait(String text) -> progress = text;
-      case CureStep.Queue _ -> progress = "Mainstay is about to cure it.";
+      case CureStep.Queue _ -> progress = "Mainstay is about to cure it. " + Cure.HANDS_OFF;
       case CureStep.Note(Cure cure) -> {
         note(cure);
         return true;

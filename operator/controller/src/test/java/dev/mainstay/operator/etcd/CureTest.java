@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.operator.etcd.cure.Cure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,18 @@ class CureTest {
     assertThat(cluster.lines()).extracting(Repair::result).containsExactly(result);
     assertThat(cluster.lines().getFirst().message()).contains(text);
     assertThat(cluster.pages())
-        .allMatch(page -> result == Result.Failed ? page.contains(text) : page.isEmpty());
+        .allMatch(page -> result == Result.Failed ? page.contains(text) : page.isEmpty())
+        .noneMatch(page -> page.contains(Cure.HANDS_OFF));
+  }
+
+  @Test
+  void everyPageTellsAPersonToWaitWhileTheCureRuns() {
+    // When
+    cluster.pass(1);
+
+    // Then
+    assertThat(etcd.alarms).isNotEmpty();
+    assertThat(cluster.pages()).isNotEmpty().allMatch(page -> page.endsWith(Cure.HANDS_OFF));
   }
 
   @ParameterizedTest

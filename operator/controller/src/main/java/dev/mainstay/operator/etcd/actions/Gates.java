@@ -226,7 +226,7 @@ final class Gates {
     }
     return when(
         !lasted(memory.since().get(remedy), grace),
-        "it has to stand for " + grace.toMinutes() + " minutes.");
+        "its reason must last for " + grace.toMinutes() + " min.");
   }
 
   private @Nullable String tolerance() {

@@ -28,6 +28,9 @@ public record Cure(
   /** For a replica that has never begun one. */
   public static final Cure NONE = new Cure(Instant.EPOCH, Phase.OVER, "", List.of(), null, "");
 
+  /** A person who defragments another member at the same time takes the quorum away. */
+  public static final String HANDS_OFF = "Wait, and run none of this page's commands meanwhile.";
+
   private static final int LONGEST_ERROR = 300;
 
   public Cure {

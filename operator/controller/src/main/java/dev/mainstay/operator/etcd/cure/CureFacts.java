@@ -36,7 +36,8 @@ public record CureFacts(
   public record Replica(String node, boolean stopped, Cure cure) {
     /** For the status page. */
     public String progress() {
-      return "Mainstay on %s: %s".formatted(node, cure.message());
+      return "Mainstay on %s: %s".formatted(node, cure.message())
+          + (cure.phase() == Cure.Phase.RUNNING ? " " + Cure.HANDS_OFF : "");
     }
   }
 
