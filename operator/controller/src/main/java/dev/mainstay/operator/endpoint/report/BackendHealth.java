@@ -159,8 +159,8 @@ final class BackendHealth {
         Truth.FALSE,
         EndpointReason.SOME_DO_NOT_ANSWER,
         ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s. The last health"
-                + " checks of another node reached all. If that lasts, look at the network from %s"
-                + " to them.")
+                + " checks of another node reached all. The holder is the first to notice a"
+                + " server that has stopped. If this lasts for a minute, look at the network from %s to them.")
             .formatted(node, report.backendsUp(), up, down, node));
   }
 
