@@ -32,7 +32,10 @@ public record AddressRequest(
   /** Characters of a text. Two IPv6 addresses need 91. */
   public static final int MAX_TEXT = 1024;
 
-  /** More than a cluster has node ports by default. */
+  /**
+   * More than a cluster has node ports by default. A Service that has an address may have more,
+   * because the limit of its pool holds for it.
+   */
   public static final int MAX_PORTS = 5000;
 
   // In each list, the first annotation that is given counts.
@@ -95,9 +98,9 @@ public record AddressRequest(
   }
 
   private static Optional<String> excess(Service service, List<Field> texts) {
-    if (service.getSpec().getPorts().size() > MAX_PORTS) {
+    if (service.getSpec().getPorts().size() > MAX_PORTS && !Request.hasOurAddress(service)) {
       return Optional.of(
-          "spec.ports has more than %d entries, and Mainstay does not serve them all. Split it into Services with the same annotation %s."
+          "spec.ports has more than %d entries. Split it into Services with the same annotation %s."
               .formatted(MAX_PORTS, SHARING_KEY));
     }
     return texts.stream()

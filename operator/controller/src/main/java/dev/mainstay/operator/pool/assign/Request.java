@@ -64,8 +64,12 @@ public record Request(
         new TreeMap<>(Objects.requireNonNullElse(spec.getSelector(), Map.of())),
         AddressRequest.of(service, families),
         shown(service),
-        // A Service has this condition exactly while it has an address from Mainstay.
-        conditions(service).anyMatch(c -> ConditionType.ADDRESS_HELD.text().equals(c.getType())));
+        hasOurAddress(service));
+  }
+
+  /** A Service has the condition exactly while it has an address from Mainstay. */
+  public static boolean hasOurAddress(Service service) {
+    return conditions(service).anyMatch(c -> ConditionType.ADDRESS_HELD.text().equals(c.getType()));
   }
 
   public static List<IpAddress> shown(Service service) {

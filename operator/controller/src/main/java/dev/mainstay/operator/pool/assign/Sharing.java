@@ -33,7 +33,7 @@ final class Sharing {
       return Optional.empty();
     }
     return Stream.concat(Stream.of(wanted.service()), users.stream())
-        .filter(service -> service.ports().size() > AddressRequest.MAX_PORTS)
+        .filter(service -> !service.ours() && service.ports().size() > AddressRequest.MAX_PORTS)
         .findFirst()
         .flatMap(
             service ->

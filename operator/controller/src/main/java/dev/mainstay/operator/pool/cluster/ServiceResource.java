@@ -56,7 +56,7 @@ final class ServiceResource extends PartialResource implements Namespaced {
       service.getSpec().setLoadBalancerClass(spec.loadBalancerClass);
       if (Request.isServed(service, true)) {
         service.getMetadata().setAnnotations(metadata.forMainstay());
-        spec.copyTo(service.getSpec());
+        spec.copyTo(service.getSpec(), Request.hasOurAddress(service));
       }
     }
   }
@@ -120,7 +120,7 @@ final class ServiceResource extends PartialResource implements Namespaced {
       @Nullable Integer healthCheckNodePort,
       @Nullable List<Port> ports,
       @Nullable Selector selector) {
-    void copyTo(ServiceSpec spec) {
+    void copyTo(ServiceSpec spec, boolean allPorts) {
       spec.setLoadBalancerIP(loadBalancerIP == null ? null : cut(loadBalancerIP));
       spec.setIpFamilies(orEmpty(ipFamilies));
       spec.setIpFamilyPolicy(ipFamilyPolicy);
@@ -129,7 +129,7 @@ final class ServiceResource extends PartialResource implements Namespaced {
       spec.setPorts(
           new PortList(
                   orEmpty(ports).stream()
-                      .limit(AddressRequest.MAX_PORTS + 1)
+                      .limit(allPorts ? Long.MAX_VALUE : AddressRequest.MAX_PORTS + 1)
                       .map(p -> PortList.port(p.port, p.protocol)))
               .asSpec());
       spec.setSelector(selector == null ? Map.of() : Map.copyOf(selector.labels));

@@ -92,7 +92,7 @@ public record ServiceUpdate(
   /** For a Service that is not served any more. */
   public static ServiceUpdate released(Service service) {
     return new ServiceUpdate(
-        Optional.<List<IpAddress>>of(List.of()).filter(_ -> Request.of(service).ours()),
+        Optional.<List<IpAddress>>of(List.of()).filter(_ -> Request.hasOurAddress(service)),
         withoutOurs(service),
         List.of());
   }

@@ -100,12 +100,22 @@ class ServiceResourceTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"5000, Assigned 192.0.2.200", "5001, InvalidRequest"})
+  void newServiceHasALimitOfPorts(int count, String outcome) {
+    var sim = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").settle();
+
+    sim.service("web", ports(count)).services.replaceAll((_, whole) -> watched(whole));
+
+    assertThat(sim.settle().outcome("web")).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
   @CsvSource({
-    "5000, a, Assigned 192.0.2.200",
-    "6000, b, InvalidRequest 192.0.2.200",
-    "6000, a, InvalidRequest"
+    "5999, a, Assigned 192.0.2.200",
+    "6000, b, Assigned 192.0.2.200",
+    "6000, a, PortTaken"
   })
-  void tooManyPortsCostOnlyASharedAddress(int count, String neighboursKey, String outcome) {
+  void allPortsOfAServiceWithAnAddressCount(int count, String neighboursKey, String outcome) {
     // Given
     var sim = new SimulatedPools().pool("lan", "addresses: [192.0.2.200/31]").settle();
     sim.service("web", "key=a").service("neighbour", "ports=6000 key=" + neighboursKey).settle();
