@@ -110,7 +110,12 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
     return worst(holding -> holding.line().truth() == Truth.FALSE)
         .or(() -> worst(holding -> holding.line().truth() == Truth.UNKNOWN))
         .orElse(
-            new Line(Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has one holder."));
+            new Line(
+                Truth.TRUE,
+                PoolReason.AS_EXPECTED,
+                state.users().isEmpty()
+                    ? "No address is in use."
+                    : "Each address in use has one holder."));
   }
 
   private Line faultTolerant() {
