@@ -48,10 +48,7 @@ class LargeClusterE2E {
 
   @AfterAll
   static void removeCluster() {
-    if (stage != null) {
-      stage.steady().close();
-    }
-    ServiceStage.remove();
+    ServiceStage.remove(stage);
   }
 
   @BeforeEach

@@ -60,10 +60,7 @@ class ServiceFaultsE2E implements ServiceWishTests, ServiceHolderTests, BadPoolT
 
   @AfterAll
   static void removeCluster() {
-    if (stage != null) {
-      stage.steady().close();
-    }
-    ServiceStage.remove();
+    ServiceStage.remove(stage);
   }
 
   @BeforeEach

@@ -14,6 +14,7 @@ import dev.mainstay.e2e.services.WebPods;
 import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of three control-plane nodes and a worker, with a pool on all of them. Its Service
@@ -56,7 +57,11 @@ record ServiceStage(Mainstay mainstay, OutageProbe steady) {
     return new ServiceStage(mainstay, probe(address));
   }
 
-  static void remove() {
+  /** {@code stage} is null if the start has failed. */
+  static void remove(@Nullable ServiceStage stage) {
+    if (stage != null) {
+      stage.steady.close();
+    }
     KubeadmCluster.remove(NAME);
   }
 

@@ -89,7 +89,8 @@ final class PoolReconciler implements AutoCloseable {
 
   /** Throws if the cluster cannot be read; no pool is changed then. */
   Rounds.Outcome round() {
-    List<Pool> pools = configMaps.read(resources.list());
+    var stored = resources.list();
+    List<Pool> pools = configMaps.read(stored);
     pods.read();
     var listing = services.list(pools.stream().flatMap(p -> p.ledger().leases().stream()).toList());
     Map<Request, Service> served = new LinkedHashMap<>();
@@ -109,7 +110,7 @@ final class PoolReconciler implements AutoCloseable {
     for (PoolCapacity offer : offers) {
       try {
         if (offer.pool().unreadable().isPresent()) {
-          resources.list().stream()
+          stored.stream()
               .filter(r -> r.getMetadata().getName().equals(offer.pool().name()))
               .filter(Unreadable::is)
               .forEach(unreadable::report);
@@ -124,7 +125,7 @@ final class PoolReconciler implements AutoCloseable {
     boolean done = reporter.tellServices(served, assignments, states, failures.keySet());
     done &= reporter.tellPools(pools, states, failures, served);
     serviceAnnotations.checkAll(served.values());
-    poolAnnotations.checkAll(resources.list());
+    poolAnnotations.checkAll(stored);
     on.metrics().show(states, assignments.refusals().size());
     Optional<KubernetesClientException> refusal =
         failures.values().stream()

@@ -40,6 +40,9 @@ final class Grants {
 
   /** Present if the address would be one more than all pools together may have in use. */
   Optional<Problem> limit(Grant wanted) {
+    if (wanted.offer().pool().borrows()) {
+      return Optional.empty();
+    }
     Key replaced = new Key(wanted.service().uid(), wanted.address().family());
     Set<IpAddress> used = new HashSet<>();
     byService.forEach(
@@ -48,9 +51,7 @@ final class Grants {
             used.add(grant.address());
           }
         });
-    if (wanted.offer().pool().borrows()
-        || used.contains(wanted.address())
-        || used.size() < PoolPolicy.MOST_IN_USE) {
+    if (used.contains(wanted.address()) || used.size() < PoolPolicy.MOST_IN_USE) {
       return Optional.empty();
     }
     return Optional.of(
