@@ -113,7 +113,7 @@ class ServiceResourceTest {
   @CsvSource({
     "5999, a, Assigned 192.0.2.200",
     "6000, b, Assigned 192.0.2.200",
-    "6000, a, PortTaken"
+    "6000, a, InvalidRequest"
   })
   void allPortsOfAServiceWithAnAddressCount(int count, String neighboursKey, String outcome) {
     // Given
