@@ -113,6 +113,7 @@ spec:
             path: "/healthz"
             port: 9444
             scheme: "HTTP"
+          initialDelaySeconds: 60
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 1

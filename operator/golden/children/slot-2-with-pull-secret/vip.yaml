@@ -103,6 +103,7 @@ spec:
             path: "/healthz"
             port: 9464
             scheme: "HTTP"
+          initialDelaySeconds: 60
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 1

@@ -103,7 +103,9 @@ public final class NodeAgent {
         .withProtocol("TCP")
         .endPort()
         .withResources(Operand.resources("20m", "64Mi", "128Mi"))
-        .withLivenessProbe(Operand.probe("/healthz", port, 10, 3).build());
+        // A JVM starts slowly on a node that boots. A startup probe would also delay readiness.
+        .withLivenessProbe(
+            Operand.probe("/healthz", port, 10, 3).withInitialDelaySeconds(60).build());
   }
 
   /** A container of Mainstay's own image. */
