@@ -57,9 +57,9 @@ final class NodeChooser {
    */
   private void withholdFromInvalid(List<Pool> pools, Cluster cluster) {
     if (pools.stream().anyMatch(NodeChooser::isNew)) {
-      PoolPolicy.offers(chosen(pools, cluster), cluster).stream()
-          .filter(offer -> offer.problem().isPresent() && isNew(offer.pool()))
-          .forEach(offer -> choices.put(offer.pool().name(), NodeChoice.NONE));
+      PoolPolicy.capacities(chosen(pools, cluster), cluster).stream()
+          .filter(capacity -> capacity.problem().isPresent() && isNew(capacity.pool()))
+          .forEach(capacity -> choices.put(capacity.pool().name(), NodeChoice.NONE));
     }
   }
 
@@ -70,7 +70,7 @@ final class NodeChooser {
 
   /** A pool that is starting has given no address yet, so the Services that wait for it count. */
   private static boolean belongsTo(Pool pool, Request service) {
-    String asked = service.wish().pool().value();
+    String asked = service.requested().pool().value();
     return pool.ledger().leases().stream().anyMatch(lease -> lease.uid().equals(service.uid()))
         || (pool.speakers().isEmpty()
             && pool.spec().admits(service.namespace())

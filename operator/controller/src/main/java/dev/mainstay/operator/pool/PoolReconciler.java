@@ -96,29 +96,29 @@ final class PoolReconciler implements AutoCloseable {
     Map<Request, Service> served = new LinkedHashMap<>();
     listing.served().forEach(service -> served.put(Request.of(service), service));
     Cluster cluster = reader.read(pools, served.keySet());
-    List<PoolCapacity> offers =
-        PoolPolicy.offers(chooser.choose(pools, cluster, served.keySet()), cluster);
+    List<PoolCapacity> capacities =
+        PoolPolicy.capacities(chooser.choose(pools, cluster, served.keySet()), cluster);
     for (Pool pool : pools) {
       chooser.news(pool).ifPresent(text -> reporter.tellReplacement(pool, text));
     }
     Assignments assignments =
-        Allocator.of(offers, List.copyOf(served.keySet()), listing.strangers());
+        Allocator.of(capacities, List.copyOf(served.keySet()), listing.strangers());
 
     var planner = new ConfigPlanner(pools, cluster);
     List<PoolState> states = new ArrayList<>();
     Map<String, KubernetesClientException> failures = new HashMap<>();
-    for (PoolCapacity offer : offers) {
+    for (PoolCapacity capacity : capacities) {
       try {
-        if (offer.pool().unreadable().isPresent()) {
+        if (capacity.pool().unreadable().isPresent()) {
           stored.stream()
-              .filter(r -> r.getMetadata().getName().equals(offer.pool().name()))
+              .filter(r -> r.getMetadata().getName().equals(capacity.pool().name()))
               .filter(Unreadable::is)
               .forEach(unreadable::report);
         } else {
-          states.add(apply(offer, assignments, planner, cluster));
+          states.add(apply(capacity, assignments, planner, cluster));
         }
       } catch (KubernetesClientException e) {
-        failures.put(offer.pool().name(), e);
+        failures.put(capacity.pool().name(), e);
       }
     }
     settling.keySet().retainAll(pools.stream().map(Pool::name).toList());
@@ -137,31 +137,31 @@ final class PoolReconciler implements AutoCloseable {
   }
 
   private PoolState apply(
-      PoolCapacity offer, Assignments assignments, ConfigPlanner planner, Cluster cluster) {
-    Pool pool = offer.pool();
+      PoolCapacity capacity, Assignments assignments, ConfigPlanner planner, Cluster cluster) {
+    Pool pool = capacity.pool();
     var users = assignments.users(pool);
     Optional<PoolConfig> next = Optional.empty();
     boolean replacing = false;
     if (pool.deleted() && users.isEmpty()) {
       pods.delete(pool);
       configMaps.delete(pool);
-    } else if (offer.nodes().slot().isPresent()) {
-      PoolSlot slot = offer.nodes().slot().get();
-      NodeStates nodeStates = NodeStatesFactory.of(offer.nodes(), users, cluster);
-      next = Optional.of(planner.next(offer, slot, assignments.uses(pool)).with(nodeStates));
-      configMaps.write(pool, next.get(), assignments.ledger(offer));
-      pods.announce(offer.nodes(), next.get());
-      replacing = pods.update(offer.nodes(), slot);
+    } else if (capacity.nodes().slot().isPresent()) {
+      PoolSlot slot = capacity.nodes().slot().get();
+      NodeStates nodeStates = NodeStatesFactory.of(capacity.nodes(), users, cluster);
+      next = Optional.of(planner.next(capacity, slot, assignments.uses(pool)).with(nodeStates));
+      configMaps.write(pool, next.get(), assignments.ledger(capacity));
+      pods.announce(capacity.nodes(), next.get());
+      replacing = pods.update(capacity.nodes(), slot);
     }
     List<HolderStatus> seen =
         users.keySet().stream()
-            .map(address -> HolderStatus.of(offer.nodes(), address, cluster))
+            .map(address -> HolderStatus.of(capacity.nodes(), address, cluster))
             .toList();
     List<HolderStatus> holdings =
         settling
             .computeIfAbsent(pool.name(), _ -> new Debounce())
             .next(pool, seen, on.nanos().getAsLong());
-    return new PoolState(offer, users, holdings, next, replacing);
+    return new PoolState(capacity, users, holdings, next, replacing);
   }
 
   @Override

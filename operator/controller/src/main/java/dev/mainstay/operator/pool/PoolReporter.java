@@ -57,7 +57,7 @@ record PoolReporter(
       Request request = entry.getKey();
       Service service = entry.getValue();
       if (assignments.of(request).stream()
-          .map(grant -> grant.offer().pool())
+          .map(grant -> grant.capacity().pool())
           .anyMatch(pool -> failed.contains(pool.name()) || pool.unreadable().isPresent())) {
         continue;
       }

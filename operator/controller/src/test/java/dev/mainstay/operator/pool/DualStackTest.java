@@ -88,7 +88,7 @@ class DualStackTest {
 
   @Test
   void addressOfTheSubnetsRoutersIsLeftOut() {
-    assertThat(sim.pool("lan", "addresses: ['2001:db8::/127']").settle().offer("lan").usable())
+    assertThat(sim.pool("lan", "addresses: ['2001:db8::/127']").settle().capacity("lan").usable())
         .containsExactly(IpAddress.of("2001:db8::1"));
   }
 
@@ -103,7 +103,7 @@ class DualStackTest {
     sim.pool("lan", BOTH).service("four", "").service("six", "families=IPv6").settle();
 
     // Then
-    assertThat(sim.offer("lan").problem().orElseThrow().message()).contains(message);
+    assertThat(sim.capacity("lan").problem().orElseThrow().message()).contains(message);
     assertThat(sim.outcome("four")).isEqualTo("Assigned 192.0.2.200");
     assertThat(sim.outcome("six")).isEqualTo("PoolNotReady");
   }

@@ -282,7 +282,7 @@ class NodeChooserTest {
 
   private Workload workload() {
     var settings = new OperandSettings("mainstay-system", "image", List.of());
-    return PoolDaemonSet.of(sim.settle().offer("lan").nodes(), new PoolSlot(0), settings);
+    return PoolDaemonSet.of(sim.settle().capacity("lan").nodes(), new PoolSlot(0), settings);
   }
 
   private void pass(int seconds) {

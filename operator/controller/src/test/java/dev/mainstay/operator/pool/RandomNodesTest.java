@@ -94,7 +94,7 @@ class RandomNodesTest {
 
   /** A node that has left keeps its last configuration, as if its pod were slow to stop. */
   private void deliver(Random random) {
-    for (Node node : sim.states.get("lan").offer().nodes().all()) {
+    for (Node node : sim.states.get("lan").capacity().nodes().all()) {
       if (node.ready() && random.nextInt(4) > 0) {
         running.put(node.name(), sim.config("lan"));
       }

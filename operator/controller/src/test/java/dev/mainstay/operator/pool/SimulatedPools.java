@@ -124,12 +124,12 @@ public final class SimulatedPools {
   /** Returns whether anything was written. */
   public boolean round() {
     Map<String, Pool> before = Map.copyOf(pools);
-    List<PoolCapacity> offers = offers();
+    List<PoolCapacity> capacities = capacities();
     List<Request> requests = services.values().stream().map(Request::of).toList();
-    Assignments assignments = Allocator.of(offers, requests, strangers);
+    Assignments assignments = Allocator.of(capacities, requests, strangers);
     var planner = new ConfigPlanner(List.copyOf(pools.values()), around.cluster());
     states.clear();
-    offers.forEach(offer -> apply(offer, assignments, planner));
+    capacities.forEach(capacity -> apply(capacity, assignments, planner));
     Map<IpAddress, HolderStatus> holdings = new HashMap<>();
     states.values().forEach(state -> state.holdings().forEach(h -> holdings.put(h.address(), h)));
     boolean written = !before.equals(pools);
@@ -144,8 +144,11 @@ public final class SimulatedPools {
     return written;
   }
 
-  public PoolCapacity offer(String pool) {
-    return offers().stream().filter(o -> o.pool().name().equals(pool)).findFirst().orElseThrow();
+  public PoolCapacity capacity(String pool) {
+    return capacities().stream()
+        .filter(o -> o.pool().name().equals(pool))
+        .findFirst()
+        .orElseThrow();
   }
 
   public PoolConfig config(String pool) {
@@ -173,42 +176,42 @@ public final class SimulatedPools {
     return (assigned.getReason() + " " + address(service)).strip();
   }
 
-  private List<PoolCapacity> offers() {
+  private List<PoolCapacity> capacities() {
     Cluster cluster = around.cluster();
     List<Request> requests = services.values().stream().map(Request::of).toList();
     List<PoolNodes> nodes = chooser.choose(List.copyOf(pools.values()), cluster, requests);
     pools.values().forEach(pool -> chooser.news(pool).ifPresent(replacements::add));
-    return PoolPolicy.offers(nodes, cluster);
+    return PoolPolicy.capacities(nodes, cluster);
   }
 
-  private void apply(PoolCapacity offer, Assignments assignments, ConfigPlanner planner) {
-    Pool pool = offer.pool();
+  private void apply(PoolCapacity capacity, Assignments assignments, ConfigPlanner planner) {
+    Pool pool = capacity.pool();
     var users = assignments.users(pool);
     if (pool.deleted() && users.isEmpty()) {
       pools.remove(pool.name());
       return;
     }
     Optional<PoolConfig> next =
-        offer
+        capacity
             .nodes()
             .slot()
-            .map(slot -> planner.next(offer, slot, assignments.uses(pool)))
+            .map(slot -> planner.next(capacity, slot, assignments.uses(pool)))
             .map(
                 config ->
-                    config.with(NodeStatesFactory.of(offer.nodes(), users, around.cluster())));
+                    config.with(NodeStatesFactory.of(capacity.nodes(), users, around.cluster())));
     List<HolderStatus> seen =
         users.keySet().stream()
-            .map(a -> HolderStatus.of(offer.nodes(), a, around.cluster()))
+            .map(a -> HolderStatus.of(capacity.nodes(), a, around.cluster()))
             .toList();
     List<HolderStatus> told =
         settling.computeIfAbsent(pool.name(), _ -> new Debounce()).next(pool, seen, time.nanos());
-    var state = new PoolState(offer, users, told, next, false);
+    var state = new PoolState(capacity, users, told, next, false);
     var status = Optional.of(PoolStatusFactory.of(state, 1, "mainstay-system", time));
     states.put(pool.name(), state);
     pools.put(
         pool.name(),
         new Pool(
-            pool.name(), pool.spec(), pool.deleted(), status, next, assignments.ledger(offer)));
+            pool.name(), pool.spec(), pool.deleted(), status, next, assignments.ledger(capacity)));
   }
 
   private static Pool bare(

@@ -22,7 +22,7 @@ record AddressReports(List<Eligibility> all, Set<IpAddress> held, Set<IpAddress>
     Map<IpAddress, Address> entries = new LinkedHashMap<>();
     held.forEach(address -> entries.put(address, new Address(address, State.HOLDS, "")));
     for (Eligibility one : all) {
-      IpAddress address = one.duty().address();
+      IpAddress address = one.assignment().address();
       if (held.contains(address)) {
         entries.put(
             address, new Address(address, State.HOLDS, faults.worstOf(one.assessment().faults())));
@@ -36,8 +36,8 @@ record AddressReports(List<Eligibility> all, Set<IpAddress> held, Set<IpAddress>
   PeerReport forPeers(String configHash) {
     Map<IpAddress, Candidate> candidates = new HashMap<>();
     for (Eligibility one : all) {
-      IpAddress address = one.duty().address();
-      if (one.duty().isOffered()) {
+      IpAddress address = one.assignment().address();
+      if (one.assignment().isOffered()) {
         candidates.put(address, one.candidate(running.contains(address), held.contains(address)));
       }
     }

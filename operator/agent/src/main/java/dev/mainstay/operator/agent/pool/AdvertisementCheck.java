@@ -91,7 +91,8 @@ final class AdvertisementCheck {
     for (Eligibility one : all) {
       one.awaitedHolder()
           .ifPresent(
-              holder -> waiting.computeIfAbsent(holder, _ -> new ArrayList<>()).add(one.duty()));
+              holder ->
+                  waiting.computeIfAbsent(holder, _ -> new ArrayList<>()).add(one.assignment()));
     }
     results.keySet().removeIf(holder -> !waiting.containsKey(holder) && !hears(holder));
     if (attempt == null) {
@@ -102,10 +103,13 @@ final class AdvertisementCheck {
     }
   }
 
-  private void begin(Seat holder, List<AssignedAddress> duties) {
+  private void begin(Seat holder, List<AssignedAddress> assignments) {
     List<Vrrp> instances =
-        duties.stream()
-            .map(duty -> PoolConfigWriter.vrrp(duty.config(), duty.instance(), duty.seat()))
+        assignments.stream()
+            .map(
+                assignment ->
+                    PoolConfigWriter.vrrp(
+                        assignment.config(), assignment.instance(), assignment.seat()))
             .toList();
     var listener = new VrrpListener(host.node(), host.slot(), instances);
     Vrrp first = instances.getFirst();

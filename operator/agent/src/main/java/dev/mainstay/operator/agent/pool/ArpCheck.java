@@ -62,12 +62,12 @@ final class ArpCheck {
 
   /** Whether it waits for the first result of an address. */
   boolean isExploring() {
-    return asked.stream().anyMatch(duty -> !of(duty.address()).isConfirmed());
+    return asked.stream().anyMatch(assignment -> !of(assignment.address()).isConfirmed());
   }
 
   /** After a change of the instances, each address is checked again. */
-  void watch(List<AssignedAddress> duties) {
-    List<Instance> now = duties.stream().map(AssignedAddress::instance).toList();
+  void watch(List<AssignedAddress> assignments) {
+    List<Instance> now = assignments.stream().map(AssignedAddress::instance).toList();
     if (!now.equals(instances)) {
       instances = now;
       asked = List.of();
@@ -86,40 +86,40 @@ final class ArpCheck {
       return;
     }
     var _ = arp.replies(); // the buffer is full of old frames
-    List<AssignedAddress> duties = new ArrayList<>();
+    List<AssignedAddress> assignments = new ArrayList<>();
     Set<IpAddress> probed = new HashSet<>();
-    for (AssignedAddress duty : due) {
+    for (AssignedAddress assignment : due) {
       try {
-        if (duties.size() < AT_ONCE) {
-          probe(duty, links, probed);
-          duties.add(duty);
+        if (assignments.size() < AT_ONCE) {
+          probe(assignment, links, probed);
+          assignments.add(assignment);
         }
       } catch (IOException e) {
-        fail(duty, e); // the other family, or another interface, may still work
+        fail(assignment, e); // the other family, or another interface, may still work
       }
     }
-    asked = duties;
+    asked = assignments;
     askedAt = time.millis();
   }
 
-  private void probe(AssignedAddress duty, List<Link> links, Set<IpAddress> probed)
+  private void probe(AssignedAddress assignment, List<Link> links, Set<IpAddress> probed)
       throws IOException {
-    String mac = duty.link(links).map(Link::mac).orElse("");
+    String mac = assignment.link(links).map(Link::mac).orElse("");
     // Nobody asks on an interface without a hardware address.
-    for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(duty)) {
+    for (IpAddress address : mac.isEmpty() ? List.<IpAddress>of() : targets(assignment)) {
       if (!probed.contains(address)) {
-        arp.probe(duty.seat().nic(), mac, address);
+        arp.probe(assignment.seat().nic(), mac, address);
         probed.add(address);
       }
     }
   }
 
-  private static List<IpAddress> targets(AssignedAddress duty) {
-    return Stream.concat(sources(duty), Stream.of(duty.address())).toList();
+  private static List<IpAddress> targets(AssignedAddress assignment) {
+    return Stream.concat(sources(assignment), Stream.of(assignment.address())).toList();
   }
 
-  private static Stream<IpAddress> sources(AssignedAddress duty) {
-    return duty.peers().stream().map(Seat::source);
+  private static Stream<IpAddress> sources(AssignedAddress assignment) {
+    return assignment.peers().stream().map(Seat::source);
   }
 
   /** Ends the check that is under way, if the replies have had their time. */
@@ -131,23 +131,23 @@ final class ArpCheck {
     for (Arp.Reply reply : arp.replies()) {
       replies.computeIfAbsent(reply.address(), _ -> new TreeSet<>()).add(reply.from());
     }
-    for (AssignedAddress duty : asked) {
+    for (AssignedAddress assignment : asked) {
       try {
-        String stranger = stranger(duty, replies);
+        String stranger = stranger(assignment, replies);
         known.put(
-            duty.address(),
-            of(duty.address()).after(stranger, holder(duty, replies), time.millis()));
+            assignment.address(),
+            of(assignment.address()).after(stranger, holder(assignment, replies), time.millis()));
       } catch (IOException e) {
-        fail(duty, e);
+        fail(assignment, e);
       }
     }
     asked = List.of();
   }
 
-  private String stranger(AssignedAddress duty, Map<IpAddress, Set<String>> replies)
+  private String stranger(AssignedAddress assignment, Map<IpAddress, Set<String>> replies)
       throws IOException {
-    var strangers = new TreeSet<>(replies.getOrDefault(duty.address(), Set.of()));
-    for (IpAddress source : sources(duty).toList()) {
+    var strangers = new TreeSet<>(replies.getOrDefault(assignment.address(), Set.of()));
+    for (IpAddress source : sources(assignment).toList()) {
       peers.compute(source, (_, before) -> replies.getOrDefault(source, before));
       strangers.removeAll(peers.getOrDefault(source, Set.of()));
     }
@@ -158,16 +158,16 @@ final class ArpCheck {
     return strangers.isEmpty() ? "" : strangers.first();
   }
 
-  private Optional<Seat> holder(AssignedAddress duty, Map<IpAddress, Set<String>> replies) {
-    Set<String> owners = replies.getOrDefault(duty.address(), Set.of());
-    return duty.peers().stream()
+  private Optional<Seat> holder(AssignedAddress assignment, Map<IpAddress, Set<String>> replies) {
+    Set<String> owners = replies.getOrDefault(assignment.address(), Set.of());
+    return assignment.peers().stream()
         .filter(peer -> !Collections.disjoint(owners, peers.getOrDefault(peer.source(), Set.of())))
         .findFirst();
   }
 
-  private void fail(AssignedAddress duty, IOException e) {
+  private void fail(AssignedAddress assignment, IOException e) {
     problem =
         "the agent cannot ask who has %s (%s): check the interface %s, and that it has NET_RAW"
-            .formatted(duty.address(), e.getMessage(), duty.seat().nic());
+            .formatted(assignment.address(), e.getMessage(), assignment.seat().nic());
   }
 }

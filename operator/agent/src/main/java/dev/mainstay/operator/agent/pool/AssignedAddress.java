@@ -21,10 +21,13 @@ import java.util.Optional;
  */
 record AssignedAddress(
     Instance instance, Seat seat, int rank, Optional<Use> use, PoolConfig config, long since) {
-  /** The node's duties in a configuration that follows the one with the duties {@code before}. */
+  /**
+   * The node's assignments in a configuration that follows the one with the assignments {@code
+   * before}.
+   */
   static List<AssignedAddress> of(
       PoolConfig config, String node, List<AssignedAddress> before, long millis) {
-    List<AssignedAddress> duties = new ArrayList<>();
+    List<AssignedAddress> assignments = new ArrayList<>();
 
     for (Instance instance : config.instances()) {
       Optional<Use> use = config.use(instance.address());
@@ -41,9 +44,9 @@ record AssignedAddress(
               s ->
                   new AssignedAddress(
                       instance, s, PoolConfigWriter.rank(instance, s), use, config, since))
-          .ifPresent(duties::add);
+          .ifPresent(assignments::add);
     }
-    return List.copyOf(duties);
+    return List.copyOf(assignments);
   }
 
   IpAddress address() {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param reports see {@link PeerWatch#reports}
  */
 record Comparison(
-    AssignedAddress duty,
+    AssignedAddress assignment,
     Set<Impairment> impairments,
     boolean unsynced,
     Map<String, Optional<PeerReport>> reports) {
@@ -56,9 +56,9 @@ record Comparison(
 
   /** The best rank among the peers that hold the address. */
   Optional<Integer> otherHolder() {
-    return duty.peers().stream()
+    return assignment.peers().stream()
         .filter(peer -> candidate(peer).filter(one -> one.role() == Role.HOLDER).isPresent())
-        .map(peer -> PoolConfigWriter.rank(duty.instance(), peer))
+        .map(peer -> PoolConfigWriter.rank(assignment.instance(), peer))
         .min(Integer::compare);
   }
 
@@ -68,24 +68,25 @@ record Comparison(
    */
   boolean failsWithoutReports() {
     return impairments.stream().anyMatch(Impairment::losesTraffic)
-        && !duty.peers().isEmpty()
-        && duty.peers().stream().allMatch(this::isSilent);
+        && !assignment.peers().isEmpty()
+        && assignment.peers().stream().allMatch(this::isSilent);
   }
 
   /** Whether this node has no ready pod, and a peer that does not answer may have one. */
   boolean mayMissReadyPod() {
     return impairments.contains(Impairment.NO_READY_POD)
-        && duty.peers().stream().anyMatch(peer -> isSilent(peer) && duty.hasServingPod(peer));
+        && assignment.peers().stream()
+            .anyMatch(peer -> isSilent(peer) && assignment.hasServingPod(peer));
   }
 
   Stream<Candidate> candidates() {
-    return duty.peers().stream().flatMap(peer -> candidate(peer).stream());
+    return assignment.peers().stream().flatMap(peer -> candidate(peer).stream());
   }
 
   private Optional<Candidate> candidate(Seat peer) {
     return reports
         .getOrDefault(peer.node(), Optional.empty())
-        .map(report -> report.candidates().get(duty.address()));
+        .map(report -> report.candidates().get(assignment.address()));
   }
 
   private boolean isSilent(Seat peer) {

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param heard whether the VRRP of the peer that has the address arrives
  */
 record Eligibility(
-    AssignedAddress duty,
+    AssignedAddress assignment,
     boolean enabled,
     Optional<Link> link,
     boolean ipvs,
@@ -53,8 +53,8 @@ record Eligibility(
   }
 
   boolean waitsForTurn() {
-    int turn = duty.rank() * RANK_MILLIS + (assessment.faults().isEmpty() ? 0 : FAULT_MILLIS);
-    return isCandidate() && millis - duty.since() < turn;
+    int turn = assignment.rank() * RANK_MILLIS + (assessment.faults().isEmpty() ? 0 : FAULT_MILLIS);
+    return isCandidate() && millis - assignment.since() < turn;
   }
 
   boolean needsArpCheck() {
@@ -68,7 +68,7 @@ record Eligibility(
 
   /** The lowest is checked first, so that the preferred node keeps its head start. */
   int urgency() {
-    return isCandidate() ? duty.rank() : Integer.MAX_VALUE;
+    return isCandidate() ? assignment.rank() : Integer.MAX_VALUE;
   }
 
   private boolean isUp() {
@@ -82,14 +82,14 @@ record Eligibility(
    */
   Optional<Address> entry(boolean ready) {
     if (ownership.isForeign()) {
-      return Optional.of(new Address(duty.address(), State.FOREIGN, ownership.foreign()));
+      return Optional.of(new Address(assignment.address(), State.FOREIGN, ownership.foreign()));
     }
-    return duty.use().map(_ -> new Address(duty.address(), state(ready), ""));
+    return assignment.use().map(_ -> new Address(assignment.address(), state(ready), ""));
   }
 
   private State state(boolean ready) {
     Set<Impairment> own = assessment.impairments();
-    if (duty.isOffered() && (!assessment.able() || own.contains(Impairment.NO_READY_POD))) {
+    if (assignment.isOffered() && (!assessment.able() || own.contains(Impairment.NO_READY_POD))) {
       return State.NO_POD;
     }
     if (own.contains(Impairment.PROXY_UNHEALTHY) || own.contains(Impairment.NO_RULES)) {

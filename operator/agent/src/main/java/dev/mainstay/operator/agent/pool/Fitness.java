@@ -45,13 +45,16 @@ final class Fitness {
    *     answer is missing, after a restart of the agent or a change of the policy, and while the
    *     operator knows of a pod
    */
-  static State of(AssignedAddress duty, boolean enabled, Map<Port, Result> results, long millis) {
-    if (!duty.isOffered()) {
+  static State of(
+      AssignedAddress assignment, boolean enabled, Map<Port, Result> results, long millis) {
+    if (!assignment.isOffered()) {
       return State.WAITING;
     }
-    Use use = duty.use().orElseThrow();
+    Use use = assignment.use().orElseThrow();
     boolean trusted =
-        enabled && (millis - duty.since() < MEMORY_MILLIS || duty.hasServingPod(duty.seat()));
+        enabled
+            && (millis - assignment.since() < MEMORY_MILLIS
+                || assignment.hasServingPod(assignment.seat()));
     for (Port port : ports(use)) {
       Result result = results.get(port);
       if (result == null || millis - result.millis() >= MEMORY_MILLIS) {

@@ -35,13 +35,14 @@ final class Handover {
 
     // Two holders do not hear each other. If both notice it, the preferred one waits longer.
     Optional<Integer> other = seen.otherHolder().filter(_ -> holds);
-    int turns = other.orElse(0) < seen.duty().rank() ? 1 : 2;
+    int turns = other.orElse(0) < seen.assignment().rank() ? 1 : 2;
     boolean second = split.lasts(other.isPresent(), turns * SPLIT_MILLIS, millis);
 
     // Without reports, only one try can show whether another node would take the address.
     boolean fails = failing.lasts(seen.failsWithoutReports(), Comparison.URGENT_MILLIS, millis);
     if (second || (fails && !tried)) {
-      pausedUntil = millis + (long) TAKEOVER_INTERVALS * seen.duty().config().intervalMillis();
+      pausedUntil =
+          millis + (long) TAKEOVER_INTERVALS * seen.assignment().config().intervalMillis();
     }
     tried = fails;
 

@@ -48,7 +48,11 @@ final class Handovers {
    * @param oldFilter whether nftables has refused its newest ports
    */
   record Facts(
-      AssignedAddress duty, State fitness, boolean enabled, boolean holds, boolean oldFilter) {}
+      AssignedAddress assignment,
+      State fitness,
+      boolean enabled,
+      boolean holds,
+      boolean oldFilter) {}
 
   Handovers(ProxyHealth proxy, ConfigVersions versions, PeerWatch peers) {
     this.proxy = proxy;
@@ -66,7 +70,7 @@ final class Handovers {
     var reports = peers.reports();
     Map<IpAddress, Assessment> assessments = new HashMap<>();
     offered.forEach(
-        facts -> assessments.put(facts.duty().address(), judge(facts, reports, millis)));
+        facts -> assessments.put(facts.assignment().address(), judge(facts, reports, millis)));
     entries.keySet().retainAll(assessments.keySet());
     Set<Impairment> now = EnumSet.noneOf(Impairment.class);
     assessments.values().stream()
@@ -77,15 +81,15 @@ final class Handovers {
   }
 
   private Assessment judge(Facts facts, Map<String, Optional<PeerReport>> reports, long millis) {
-    AssignedAddress duty = facts.duty();
-    Entry entry = entry(duty, millis);
+    AssignedAddress assignment = facts.assignment();
+    Entry entry = entry(assignment, millis);
     Set<Impairment> own = impairments(facts, millis);
-    if (facts.oldFilter() || hasNewerPorts(reports, duty.address(), entry.ports())) {
+    if (facts.oldFilter() || hasNewerPorts(reports, assignment.address(), entry.ports())) {
       own.add(Impairment.OLD_PORTS);
     }
-    var seen = new Comparison(duty, own, !proxy.hasAnsweredSince(entry.since()), reports);
+    var seen = new Comparison(assignment, own, !proxy.hasAnsweredSince(entry.since()), reports);
     Set<Impairment> faults = EnumSet.copyOf(own);
-    if (!proxy.isExpected(duty.address().family())
+    if (!proxy.isExpected(assignment.address().family())
         && seen.candidates()
             .allMatch(peer -> peer.impairments().contains(Impairment.PROXY_SILENT))) {
       faults.remove(Impairment.PROXY_SILENT);
@@ -99,9 +103,9 @@ final class Handovers {
         entry.ports());
   }
 
-  private Entry entry(AssignedAddress duty, long millis) {
-    Use use = duty.use().orElseThrow();
-    Entry entry = entries.get(duty.address());
+  private Entry entry(AssignedAddress assignment, long millis) {
+    Use use = assignment.use().orElseThrow();
+    Entry entry = entries.get(assignment.address());
     if (entry == null || !entry.use().equals(use)) {
       entry =
           new Entry(
@@ -109,26 +113,28 @@ final class Handovers {
               use,
               PeerReport.ports(use),
               millis);
-      entries.put(duty.address(), entry);
+      entries.put(assignment.address(), entry);
     }
     return entry;
   }
 
   private Set<Impairment> impairments(Facts facts, long millis) {
-    AssignedAddress duty = facts.duty();
-    NodeStates states = duty.config().nodeStates();
+    AssignedAddress assignment = facts.assignment();
+    NodeStates states = assignment.config().nodeStates();
     Set<Impairment> own = EnumSet.noneOf(Impairment.class);
-    own.addAll(proxy.impairments(duty.address().family()));
-    if (states.cordoned().contains(duty.seat().node())) {
+    own.addAll(proxy.impairments(assignment.address().family()));
+    if (states.cordoned().contains(assignment.seat().node())) {
       own.add(Impairment.CORDONED);
     }
-    if (states.networkUnavailable().contains(duty.seat().node())) {
+    if (states.networkUnavailable().contains(assignment.seat().node())) {
       own.add(Impairment.NETWORK_UNAVAILABLE);
     }
     if (versions.isStuck(millis)) {
       own.add(Impairment.OLD_CONFIGURATION);
     }
-    if (facts.fitness() == State.NO_POD && facts.enabled() && duty.hasServingPod(duty.seat())) {
+    if (facts.fitness() == State.NO_POD
+        && facts.enabled()
+        && assignment.hasServingPod(assignment.seat())) {
       own.add(Impairment.NO_READY_POD);
     }
     return own;
@@ -158,7 +164,7 @@ final class Handovers {
     } else if (millis - askedAt
         >= (hurries ? HURRIED_MILLIS : soon ? EACH_ROUND_MILLIS : RELAXED_MILLIS)) {
       askedAt = millis;
-      peers.ask(offered.stream().map(Facts::duty).toList());
+      peers.ask(offered.stream().map(Facts::assignment).toList());
     }
   }
 }

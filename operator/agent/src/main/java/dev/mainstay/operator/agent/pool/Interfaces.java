@@ -23,12 +23,12 @@ final class Interfaces {
    * @param before those that it had or was allowed to take. They count until they are gone
    */
   static Set<IpAddress> held(
-      List<Link> links, List<AssignedAddress> duties, Set<IpAddress> before) {
+      List<Link> links, List<AssignedAddress> assignments, Set<IpAddress> before) {
     Set<IpAddress> ours = new HashSet<>(before);
     // An address that no Service has was put there by somebody else.
-    duties.stream()
-        .filter(duty -> duty.use().isPresent())
-        .forEach(duty -> ours.add(duty.address()));
+    assignments.stream()
+        .filter(assignment -> assignment.use().isPresent())
+        .forEach(assignment -> ours.add(assignment.address()));
     Set<IpAddress> held = new TreeSet<>();
     for (Link link : links) {
       if (!link.loopback() && !link.name().equals(IPVS)) {

@@ -19,13 +19,14 @@ final class Lifetimes {
   private Lifetimes() {}
 
   /** Returns false if it has to be tried again. */
-  static boolean write(PoolHost host, List<AssignedAddress> duties) {
+  static boolean write(PoolHost host, List<AssignedAddress> assignments) {
     var text = new StringBuilder();
-    for (AssignedAddress duty : duties) {
-      if (duty.isOffered()) {
-        text.append("# mainstay lifetime seconds=").append(duty.hasSuccessor() ? SECONDS : FOREVER);
-        text.append("\n# mainstay instance address=").append(duty.address().hostPrefix());
-        text.append(" interface=").append(duty.seat().nic()).append('\n');
+    for (AssignedAddress assignment : assignments) {
+      if (assignment.isOffered()) {
+        text.append("# mainstay lifetime seconds=")
+            .append(assignment.hasSuccessor() ? SECONDS : FOREVER);
+        text.append("\n# mainstay instance address=").append(assignment.address().hostPrefix());
+        text.append(" interface=").append(assignment.seat().nic()).append('\n');
       }
     }
     try {

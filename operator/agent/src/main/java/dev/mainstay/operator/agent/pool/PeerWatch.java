@@ -36,13 +36,13 @@ final class PeerWatch {
   }
 
   /** Asks each peer of these addresses once. */
-  void ask(List<AssignedAddress> duties) {
+  void ask(List<AssignedAddress> assignments) {
     var answers = reports;
     Set<String> asked = new HashSet<>();
-    for (AssignedAddress duty : duties) {
-      for (Seat peer : duty.peers()) {
+    for (AssignedAddress assignment : assignments) {
+      for (Seat peer : assignment.peers()) {
         if (asked.add(peer.node()) && !pending.contains(peer.node())) {
-          threads.execute(() -> fetch(duty.seat(), peer, answers));
+          threads.execute(() -> fetch(assignment.seat(), peer, answers));
         }
       }
     }

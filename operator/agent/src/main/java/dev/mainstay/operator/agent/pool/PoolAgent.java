@@ -74,7 +74,7 @@ final class PoolAgent {
     this.strays = new Strays(host);
     this.keepalived = new PoolKeepalived(host, loader);
     this.problems = new ProblemLog(host::log);
-    this.held = Interfaces.held(host.node().links(), loader.duties(), tracks.enabled());
+    this.held = Interfaces.held(host.node().links(), loader.assignments(), tracks.enabled());
   }
 
   /** The volume of the pool's ConfigMap. */
@@ -95,31 +95,33 @@ final class PoolAgent {
   /** Everything that is done once a second, and whenever something changes. */
   PoolReport round() {
     loader.load();
-    List<AssignedAddress> duties = loader.duties();
+    List<AssignedAddress> assignments = loader.assignments();
     if (!loader.hash().equals(watched)) {
       watched = loader.hash();
-      proxy.watch(duties);
-      arp.watch(duties);
+      proxy.watch(assignments);
+      arp.watch(assignments);
       lifetimesWritten = false;
     }
-    lifetimesWritten = lifetimesWritten || Lifetimes.write(host, duties);
+    lifetimesWritten = lifetimesWritten || Lifetimes.write(host, assignments);
     List<Link> links = host.node().links();
     if (links.isEmpty()) {
       throw new IllegalStateException("the node's interfaces cannot be read");
     }
     Set<IpAddress> before = new HashSet<>(held);
     before.addAll(tracks.enabled());
-    held = Interfaces.held(links, duties, before);
+    held = Interfaces.held(links, assignments, before);
     sources.accept(links);
-    keepalived.next(!duties.isEmpty(), !held.isEmpty());
+    keepalived.next(!assignments.isEmpty(), !held.isEmpty());
 
-    strays.remove(held, duties, links);
+    strays.remove(held, assignments, links);
     arp.collect();
     advertisements.collect();
     boolean ipvs = ipvsInterface.exists();
-    Map<IpAddress, Assessment> assessments = assess(duties);
+    Map<IpAddress, Assessment> assessments = assess(assignments);
     List<Eligibility> all =
-        duties.stream().map(duty -> eligibility(duty, links, ipvs, assessments)).toList();
+        assignments.stream()
+            .map(assignment -> eligibility(assignment, links, ipvs, assessments))
+            .toList();
     enable(all);
     askNetwork(all, links);
     var reports = new AddressReports(all, held, keepalived.works() ? tracks.enabled() : Set.of());
@@ -145,38 +147,41 @@ final class PoolAgent {
         reports.forOperator(faults));
   }
 
-  private Map<IpAddress, Assessment> assess(List<AssignedAddress> duties) {
+  private Map<IpAddress, Assessment> assess(List<AssignedAddress> assignments) {
     long now = host.time().millis();
     var offered =
-        duties.stream().filter(AssignedAddress::isOffered).map(duty -> facts(duty, now)).toList();
+        assignments.stream()
+            .filter(AssignedAddress::isOffered)
+            .map(assignment -> facts(assignment, now))
+            .toList();
     Map<IpAddress, Assessment> assessments = handovers.next(offered, loader.hash(), now);
     faults.observe(assessments.values(), now);
     return assessments;
   }
 
-  private Handovers.Facts facts(AssignedAddress duty, long now) {
-    IpAddress address = duty.address();
+  private Handovers.Facts facts(AssignedAddress assignment, long now) {
+    IpAddress address = assignment.address();
     boolean enabled = tracks.enabled().contains(address);
     return new Handovers.Facts(
-        duty,
-        Fitness.of(duty, enabled, proxy.results(), now),
+        assignment,
+        Fitness.of(assignment, enabled, proxy.results(), now),
         enabled,
         enabled && held.contains(address),
         filters.stream().anyMatch(filter -> filter.isOutdated(address)));
   }
 
   private Eligibility eligibility(
-      AssignedAddress duty,
+      AssignedAddress assignment,
       List<Link> links,
       boolean ipvs,
       Map<IpAddress, Assessment> assessments) {
-    Ownership ownership = arp.of(duty.address());
+    Ownership ownership = arp.of(assignment.address());
     return new Eligibility(
-        duty,
-        tracks.enabled().contains(duty.address()),
-        duty.link(links),
+        assignment,
+        tracks.enabled().contains(assignment.address()),
+        assignment.link(links),
         ipvs,
-        assessments.getOrDefault(duty.address(), Assessment.NOT_OFFERED),
+        assessments.getOrDefault(assignment.address(), Assessment.NOT_OFFERED),
         ownership,
         ownership.holder().filter(advertisements::hears).isPresent(),
         host.time().millis());
@@ -188,7 +193,7 @@ final class PoolAgent {
         all.stream()
             .filter(Eligibility::needsArpCheck)
             .sorted(Comparator.comparingInt(Eligibility::urgency))
-            .map(Eligibility::duty)
+            .map(Eligibility::assignment)
             .toList(),
         links);
   }
@@ -200,12 +205,12 @@ final class PoolAgent {
     held.forEach(address -> open.put(address, List.of()));
     tracks.enabled().forEach(address -> open.put(address, List.of()));
     for (Eligibility one : all) {
-      IpAddress address = one.duty().address();
+      IpAddress address = one.assignment().address();
       if (one.isEligible() && keepalived.followsFiles()) {
         wanted.add(address);
       }
       if (wanted.contains(address) || open.containsKey(address)) {
-        open.put(address, one.duty().use().map(Use::ports).orElse(List.of()));
+        open.put(address, one.assignment().use().map(Use::ports).orElse(List.of()));
       }
     }
     filters.forEach(filter -> filter.ensure(open));

@@ -26,7 +26,7 @@ final class PoolLoader {
   private final Path offered;
   private final Path accepted;
 
-  private List<AssignedAddress> duties = List.of();
+  private List<AssignedAddress> assignments = List.of();
   private Optional<PoolConfig> inForce = Optional.empty();
   private String hash = "";
   private String problem = "";
@@ -43,8 +43,8 @@ final class PoolLoader {
   }
 
   /** The same object until another text is in force. */
-  List<AssignedAddress> duties() {
-    return duties;
+  List<AssignedAddress> assignments() {
+    return assignments;
   }
 
   Optional<PoolConfig> config() {
@@ -79,7 +79,7 @@ final class PoolLoader {
       requireOwnSlot(config);
       activate(config);
       save(text);
-      duties = AssignedAddress.of(config, host.name(), duties, now);
+      assignments = AssignedAddress.of(config, host.name(), assignments, now);
       inForce = Optional.of(config);
       hash = ConfigHash.of(text);
       problem = "";

@@ -40,12 +40,12 @@ final class ProxyWatch {
     this.time = time;
   }
 
-  void watch(List<AssignedAddress> duties) {
+  void watch(List<AssignedAddress> assignments) {
     Map<Port, Long> wanted = new HashMap<>();
-    for (AssignedAddress duty : duties) {
-      if (duty.isOffered()) {
-        Fitness.ports(duty.use().orElseThrow())
-            .forEach(port -> wanted.merge(port, duty.since(), Math::min));
+    for (AssignedAddress assignment : assignments) {
+      if (assignment.isOffered()) {
+        Fitness.ports(assignment.use().orElseThrow())
+            .forEach(port -> wanted.merge(port, assignment.since(), Math::min));
       }
     }
     ports = wanted;

@@ -26,10 +26,10 @@ final class Strays {
   }
 
   /** {@code held}: see {@link Interfaces#held}. */
-  void remove(Set<IpAddress> held, List<AssignedAddress> duties, List<Link> links) {
+  void remove(Set<IpAddress> held, List<AssignedAddress> assignments, List<Link> links) {
     Set<IpAddress> strays = new HashSet<>(held);
     strays.removeIf(address -> address.family() == Family.IPV4);
-    duties.forEach(duty -> strays.remove(duty.address()));
+    assignments.forEach(assignment -> strays.remove(assignment.address()));
     since.keySet().retainAll(strays);
     long now = host.time().millis();
     for (IpAddress address : strays) {

@@ -127,7 +127,7 @@ class BothFamiliesTest {
     // Given
     pool.begin(BOTH);
     pool.node.add(IPV6 + "/128", "eth0");
-    pool.offer(PoolNode.config(List.of(PoolNode.INSTANCE), PoolNode.use()).text());
+    pool.capacity(PoolNode.config(List.of(PoolNode.INSTANCE), PoolNode.use()).text());
 
     // When
     pool.run(millis);

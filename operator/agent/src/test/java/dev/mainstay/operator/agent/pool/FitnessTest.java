@@ -28,7 +28,7 @@ class FitnessTest {
   void lastAnswerCountsForTwoMinutes(
       Boolean pods, int age, boolean released, long now, State state) {
     // Given
-    AssignedAddress duty =
+    AssignedAddress assignment =
         AssignedAddress.of(config(List.of(INSTANCE), use(1, 2)), "a", List.of(), 0).getFirst();
     var results =
         new HashMap<>(Map.of(new Fitness.Port(Family.IPV4, 1), new Fitness.Result(true, now)));
@@ -37,6 +37,6 @@ class FitnessTest {
     }
 
     // Then
-    assertThat(Fitness.of(duty, released, results, now)).isEqualTo(state);
+    assertThat(Fitness.of(assignment, released, results, now)).isEqualTo(state);
   }
 }

@@ -27,7 +27,7 @@ class LifetimesTest {
     var states =
         new NodeStates(
             List.of(), List.of(), Map.of(PoolNode.ADDRESS, Stream.ofNullable(serving).toList()));
-    pool.offer(
+    pool.capacity(
         PoolNode.config(List.of(PoolNode.INSTANCE), use)
             .with(states)
             .text()

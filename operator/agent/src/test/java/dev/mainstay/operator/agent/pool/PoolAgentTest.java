@@ -50,7 +50,7 @@ class PoolAgentTest {
   void withoutInstancesItOnlyReports() throws IOException {
     // Given
     String text = config(List.of(), use()).text();
-    pool.offer(text);
+    pool.capacity(text);
     pool.node.rules = 0;
 
     // When
@@ -67,7 +67,7 @@ class PoolAgentTest {
   @Test
   void unusedAddressThatSomebodyAddedIsReportedAsTheNodesOwn() throws IOException {
     // Given
-    pool.offer(config(List.of(INSTANCE)).text());
+    pool.capacity(config(List.of(INSTANCE)).text());
     pool.run(1000);
     pool.node.add(HELD, "eth0");
 
@@ -84,7 +84,7 @@ class PoolAgentTest {
     // Given
     pool.begin(USED);
     var second = new Instance(IpAddress.of("192.0.2.201"), 61, SEATS);
-    pool.offer(config(List.of(INSTANCE, second), use()).text());
+    pool.capacity(config(List.of(INSTANCE, second), use()).text());
 
     // When
     pool.run(1000);
@@ -138,7 +138,7 @@ class PoolAgentTest {
     // Given
     pool.begin(USED);
     pool.node.outputs.put("keepalived --config-test", "Error: no such interface");
-    pool.offer(USED.text().replace(good, bad));
+    pool.capacity(USED.text().replace(good, bad));
 
     // When
     PoolReport report = pool.run(100);
@@ -187,7 +187,7 @@ class PoolAgentTest {
   @Test
   void hashWaitsForKeepalived() throws IOException {
     // Given
-    pool.offer(USED.text());
+    pool.capacity(USED.text());
 
     // When
     PoolReport report = pool.run(4000);
@@ -204,7 +204,7 @@ class PoolAgentTest {
     pool.node.add(HELD, "eth0");
     pool.run(50);
     String text = config(List.of(new Instance(ADDRESS, 60, SEATS.subList(1, 2))), use()).text();
-    pool.offer(text);
+    pool.capacity(text);
     PoolReport holding = pool.run(500);
     String filter = pool.node.loaded.getLast();
     pool.node.run("ip", "addr", "del", HELD, "dev", "eth0");

@@ -83,7 +83,7 @@ final class PoolNetwork {
   void start() throws IOException {
     for (PoolNode one : nodes.values()) {
       seats.forEach(seat -> one.node.neighbours.put(seat.source(), List.of(seat.node())));
-      one.offer(config());
+      one.capacity(config());
       one.run(50);
       one.startKeepalived();
     }
@@ -97,7 +97,7 @@ final class PoolNetwork {
     holders.removeAll(off);
     for (PoolNode one : living) {
       if (operatorRuns && !withoutKubelet.contains(one.name)) {
-        one.offer(text);
+        one.capacity(text);
       }
     }
     for (int end = millis + duration; millis < end; millis += STEP_MILLIS) {

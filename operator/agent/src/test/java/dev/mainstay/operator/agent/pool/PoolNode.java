@@ -113,13 +113,13 @@ final class PoolNode implements Arp {
 
   /** Brings the configuration into force, with a running keepalived. */
   PoolReport begin(PoolConfig config) throws IOException {
-    offer(config.text());
+    capacity(config.text());
     run(50);
     startKeepalived();
     return run(1000);
   }
 
-  void offer(String text) throws IOException {
+  void capacity(String text) throws IOException {
     Files.writeString(PoolAgent.offered(root).resolve(PoolConfig.KEY), text);
   }
 

@@ -46,7 +46,7 @@ class ReleaseTest {
   void serviceIsReleasedWithoutReload() throws IOException {
     // Given
     pool.begin(config(List.of(INSTANCE)));
-    pool.offer(USED.text());
+    pool.capacity(USED.text());
 
     // When
     PoolReport report = pool.run(250);
@@ -65,7 +65,7 @@ class ReleaseTest {
     // Given
     List<Instance> instances = List.of(new Instance(ADDRESS, routerId, SEATS));
     pool.begin(config(instances));
-    pool.offer(config(instances, use()).text());
+    pool.capacity(config(instances, use()).text());
 
     // When
     pool.run(millis);
@@ -122,7 +122,7 @@ class ReleaseTest {
   void peerWhoseOwnReplyIsLostIsNeverReportedAsForeign() throws IOException {
     // Given
     pool.node.neighbours.put(ADDRESS, List.of(PEER_MAC));
-    pool.offer(USED.text());
+    pool.capacity(USED.text());
     PoolReport doubting = pool.run(200);
     pool.node.neighbours.put(PEER, List.of(PEER_MAC));
 
@@ -140,7 +140,7 @@ class ReleaseTest {
     pool.node.neighbours.put(PEER, List.of(PEER_MAC));
     pool.begin(config(List.of(INSTANCE)));
     pool.node.neighbours.putAll(Map.of(PEER, List.of(), ADDRESS, List.of(PEER_MAC)));
-    pool.offer(USED.text());
+    pool.capacity(USED.text());
 
     // When
     pool.run(1500);
@@ -199,7 +199,7 @@ class ReleaseTest {
   void newPolicyKeepsAddressWhileProxyIsSilent(int millis, boolean released) throws IOException {
     // Given
     pool.begin(USED);
-    pool.offer(config(List.of(INSTANCE), use(31000)).text());
+    pool.capacity(config(List.of(INSTANCE), use(31000)).text());
     pool.run(50);
     pool.node.sleep(millis);
 

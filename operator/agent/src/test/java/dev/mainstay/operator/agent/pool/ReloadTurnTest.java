@@ -72,7 +72,7 @@ class ReloadTurnTest {
     pool.run(750 - (int) (pool.node.millis() % 500));
 
     // When
-    pool.offer(GROWN.text());
+    pool.capacity(GROWN.text());
     PoolReport waiting = pool.run(200);
 
     // Then
@@ -92,7 +92,7 @@ class ReloadTurnTest {
     Path state = Files.createFile(root.resolve("run/mainstay/vrrp/192.0.2.201"));
 
     // When
-    pool.offer(SMALL.text());
+    pool.capacity(SMALL.text());
     pool.run(1000);
 
     // Then

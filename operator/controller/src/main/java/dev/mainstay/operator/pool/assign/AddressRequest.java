@@ -165,7 +165,7 @@ public record AddressRequest(
 
   boolean isMetBy(Grant grant) {
     return mistake.isEmpty()
-        && allows(grant.offer().pool())
+        && allows(grant.capacity().pool())
         && address(grant.address().family()).map(grant.address()::equals).orElse(true);
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Finds an address for a Service, and grants it. Each method returns why that is not possible. */
 final class AddressSearch {
-  private final List<PoolCapacity> offers;
+  private final List<PoolCapacity> capacities;
   private final Grants grants;
   private final Map<IpAddress, String> strangers;
   private final Map<IpAddress, List<Request>> shown;
@@ -31,12 +31,12 @@ final class AddressSearch {
    * @param shown by address, the served Services that have it in their status
    */
   AddressSearch(
-      List<PoolCapacity> offers,
+      List<PoolCapacity> capacities,
       Grants grants,
       Map<IpAddress, String> strangers,
       Map<IpAddress, List<Request>> shown) {
-    this.offers =
-        offers.stream()
+    this.capacities =
+        capacities.stream()
             .sorted(
                 Comparator.<PoolCapacity, Boolean>comparing(o -> o.pool().borrows())
                     .thenComparing(o -> o.pool().name()))
@@ -48,45 +48,49 @@ final class AddressSearch {
 
   /** The address that another load balancer gave it, unless it asks for something else. */
   Optional<IpAddress> inherited(Request service, Family family) {
-    AddressRequest wish = service.wish();
+    AddressRequest requested = service.requested();
     return service
         .shown(family)
-        .filter(address -> !service.ours() && wish.address(family).orElse(address).equals(address))
-        .filter(address -> !wish.pool().given() || listing(service, address).isPresent());
+        .filter(
+            address -> !service.ours() && requested.address(family).orElse(address).equals(address))
+        .filter(address -> !requested.pool().given() || listing(service, address).isPresent());
   }
 
   Optional<Problem> grant(Request service, Family family) {
-    AddressRequest wish = service.wish();
-    if (wish.mistake().isPresent()) {
-      return wish.mistake().map(text -> new Problem(PoolReason.INVALID_REQUEST, text));
+    AddressRequest requested = service.requested();
+    if (requested.mistake().isPresent()) {
+      return requested.mistake().map(text -> new Problem(PoolReason.INVALID_REQUEST, text));
     }
-    if (wish.pool().given() && offers.stream().noneMatch(offer -> wish.allows(offer.pool()))) {
+    if (requested.pool().given()
+        && capacities.stream().noneMatch(capacity -> requested.allows(capacity.pool()))) {
       return problem(
           PoolReason.NO_POOL,
           "%s names no AddressPool. Create it, or name one of: kubectl get addresspools"
-              .formatted(wish.pool()));
+              .formatted(requested.pool()));
     }
-    Optional<IpAddress> address = wish.address(family).or(() -> inherited(service, family));
+    Optional<IpAddress> address = requested.address(family).or(() -> inherited(service, family));
     if (address.isPresent()) {
       return listing(service, address.get())
-          .map(offer -> take(new Grant(service, offer, address.get())))
+          .map(capacity -> take(new Grant(service, capacity, address.get())))
           .orElseGet(() -> skipped(address.get()).or(() -> unlisted(service, address.get())));
     }
     return Sharing.partner(service, family, grants)
-        .map(shared -> take(new Grant(service, shared.offer(), shared.address())))
+        .map(shared -> take(new Grant(service, shared.capacity(), shared.address())))
         .orElseGet(() -> any(service, family));
   }
 
   /** Of two pools that overlap, only one works. */
   private Optional<PoolCapacity> listing(Request service, IpAddress address) {
-    return offers.stream()
-        .filter(offer -> service.wish().allows(offer.pool()) && offer.listed().contains(address))
-        .min(Comparator.comparing(offer -> offer.problem().isPresent()));
+    return capacities.stream()
+        .filter(
+            capacity ->
+                service.requested().allows(capacity.pool()) && capacity.listed().contains(address))
+        .min(Comparator.comparing(capacity -> capacity.problem().isPresent()));
   }
 
   private Optional<Problem> skipped(IpAddress address) {
-    return offers.stream()
-        .flatMap(offer -> Stream.ofNullable(offer.skipped().get(address)))
+    return capacities.stream()
+        .flatMap(capacity -> Stream.ofNullable(capacity.skipped().get(address)))
         .findFirst()
         .flatMap(
             owner ->
@@ -96,16 +100,16 @@ final class AddressSearch {
   }
 
   private static Optional<Problem> unlisted(Request service, IpAddress address) {
-    AddressRequest wish = service.wish();
+    AddressRequest requested = service.requested();
     String pool =
-        wish.pool().given()
-            ? "AddressPool " + wish.pool().value() + " lacks"
+        requested.pool().given()
+            ? "AddressPool " + requested.pool().value() + " lacks"
             : "no AddressPool has";
     return problem(
         PoolReason.ADDRESS_NOT_IN_POOL,
-        wish.addresses().contains(address)
+        requested.addresses().contains(address)
             ? "%s asks for an address that %s. If %s is free, add it to the spec.addresses of a pool; or ask for another."
-                .formatted(wish.asked(), pool, address)
+                .formatted(requested.asked(), pool, address)
             : "its status has %s from another load balancer, and %s it. Add it to a pool to keep it,"
                     .formatted(address, pool)
                 + " or ask for a new address by naming a pool in the annotation "
@@ -115,13 +119,15 @@ final class AddressSearch {
 
   private Optional<Problem> any(Request service, Family family) {
     List<Problem> problems = new ArrayList<>();
-    for (PoolCapacity offer : offers) {
-      AddressRequest wish = service.wish();
+    for (PoolCapacity capacity : capacities) {
+      AddressRequest requested = service.requested();
       boolean asked =
-          wish.pool().given() ? wish.allows(offer.pool()) : offer.pool().spec().autoAssign();
-      if (asked && fits(service, offer, family)) {
+          requested.pool().given()
+              ? requested.allows(capacity.pool())
+              : capacity.pool().spec().autoAssign();
+      if (asked && fits(service, capacity, family)) {
         Optional<Problem> problem =
-            closed(service, offer, family).or(() -> from(service, offer, family));
+            closed(service, capacity, family).or(() -> from(service, capacity, family));
         if (problem.isEmpty()) {
           return problem;
         }
@@ -135,13 +141,13 @@ final class AddressSearch {
   }
 
   /** A pool whose addresses cannot be read may be the one that is meant. */
-  private static boolean fits(Request service, PoolCapacity offer, Family family) {
-    if (!offer.listed().isEmpty()) {
-      return offer.listed().has(family);
+  private static boolean fits(Request service, PoolCapacity capacity, Family family) {
+    if (!capacity.listed().isEmpty()) {
+      return capacity.listed().has(family);
     }
-    return offer.pool().borrows()
+    return capacity.pool().borrows()
         ? family == service.families().getFirst()
-        : offer.pool().spec().addresses().stream()
+        : capacity.pool().spec().addresses().stream()
             .anyMatch(entry -> AddressMistakes.looksLikeIpv6(entry) == (family == Family.IPV6));
   }
 
@@ -149,9 +155,9 @@ final class AddressSearch {
     String addresses = family.label() + " addresses";
     return problem(
         PoolReason.NO_POOL,
-        service.wish().pool().given()
+        service.requested().pool().given()
             ? "%s names a pool without %s. Add some to it, or name another one."
-                .formatted(service.wish().pool(), addresses)
+                .formatted(service.requested().pool(), addresses)
             : "no AddressPool with autoAssign has %s. Create one (docs/services.md), or name a pool"
                     .formatted(addresses)
                 + " in the annotation "
@@ -159,47 +165,50 @@ final class AddressSearch {
                 + ".");
   }
 
-  private Optional<Problem> from(Request service, PoolCapacity offer, Family family) {
-    AddressSet usable = offer.usable().only(family);
-    if (offer.pool().borrows()) {
-      List<Grant> all = usable.stream().map(address -> new Grant(service, offer, address)).toList();
+  private Optional<Problem> from(Request service, PoolCapacity capacity, Family family) {
+    AddressSet usable = capacity.usable().only(family);
+    if (capacity.pool().borrows()) {
+      List<Grant> all =
+          usable.stream().map(address -> new Grant(service, capacity, address)).toList();
       return all.stream()
           .min(Comparator.comparing(grant -> grants.objection(grant).isPresent()))
           .map(this::take)
-          .orElseGet(() -> notReady(offer));
+          .orElseGet(() -> notReady(capacity));
     }
     Set<IpAddress> busy = new HashSet<>(shown.keySet());
     busy.addAll(strangers.keySet());
-    busy.addAll(offer.nodes().foreign().keySet());
-    busy.addAll(offer.pool().ledger().used());
+    busy.addAll(capacity.nodes().foreign().keySet());
+    busy.addAll(capacity.pool().ledger().used());
     grants.all().forEach(grant -> busy.add(grant.address()));
     AddressSet free = usable.minus(AddressSet.of(busy));
     // Any other address makes keepalived reload.
-    AddressSet prepared = free.within(AddressSet.of(offer.prepared()));
-    return offer
+    AddressSet prepared = free.within(AddressSet.of(capacity.prepared()));
+    return capacity
         .pool()
         .ledger()
         .longestFreeFirst(prepared.isEmpty() ? free : prepared)
         .findFirst()
-        .map(address -> take(new Grant(service, offer, address)))
+        .map(address -> take(new Grant(service, capacity, address)))
         .orElseGet(
             () ->
                 problem(
                     PoolReason.POOL_FULL,
                     "%s has no free %s address. Add some to its spec.addresses, delete a Service, or share"
-                            .formatted(offer.pool().subject(), family.label())
+                            .formatted(capacity.pool().subject(), family.label())
                         + " an address by the annotation "
                         + AddressRequest.SHARING_KEY
                         + "."));
   }
 
   private Optional<Problem> take(Grant wanted) {
-    PoolCapacity offer = wanted.offer();
+    PoolCapacity capacity = wanted.capacity();
     Optional<Problem> problem =
-        closed(wanted.service(), offer, wanted.address().family())
+        closed(wanted.service(), capacity, wanted.address().family())
             .or(
                 () ->
-                    offer.usable().contains(wanted.address()) ? Optional.empty() : notReady(offer))
+                    capacity.usable().contains(wanted.address())
+                        ? Optional.empty()
+                        : notReady(capacity))
             .or(() -> elsewhere(wanted))
             .or(() -> grants.objection(wanted))
             .or(() -> stillShown(wanted))
@@ -210,18 +219,18 @@ final class AddressSearch {
     return problem;
   }
 
-  private static Optional<Problem> closed(Request service, PoolCapacity offer, Family family) {
-    if (!offer.pool().spec().admits(service.namespace())) {
+  private static Optional<Problem> closed(Request service, PoolCapacity capacity, Family family) {
+    if (!capacity.pool().spec().admits(service.namespace())) {
       return problem(
           PoolReason.NAMESPACE_NOT_ALLOWED,
           "%s does not serve the namespace %s. Add it to spec.namespaces there, or use another pool."
-              .formatted(offer.pool().subject(), service.namespace()));
+              .formatted(capacity.pool().subject(), service.namespace()));
     }
-    return offer.usable().has(family) ? Optional.empty() : notReady(offer);
+    return capacity.usable().has(family) ? Optional.empty() : notReady(capacity);
   }
 
-  private static Optional<Problem> notReady(PoolCapacity offer) {
-    Pool pool = offer.pool();
+  private static Optional<Problem> notReady(PoolCapacity capacity) {
+    Pool pool = capacity.pool();
     String otherwise =
         pool.deleted()
             ? "%s is being deleted. Use another pool.".formatted(pool.subject())
@@ -229,7 +238,7 @@ final class AddressSearch {
                 .formatted(pool.subject(), pool.name());
     return problem(
         PoolReason.POOL_NOT_READY,
-        offer
+        capacity
             .problem()
             .map(problem -> "its pool is stalled. " + problem.message())
             .orElse(otherwise));
@@ -244,7 +253,7 @@ final class AddressSearch {
           "Service %s has %s from another load balancer. Ask for another address."
               .formatted(stranger, address));
     }
-    return Optional.ofNullable(wanted.offer().nodes().foreign().get(address))
+    return Optional.ofNullable(wanted.capacity().nodes().foreign().get(address))
         .map(machine -> Problem.foreignOwner(address, machine));
   }
 

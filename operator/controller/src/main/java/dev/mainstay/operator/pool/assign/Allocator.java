@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 
 /**
  * Gives the addresses of all pools to all Services. Those that have an address come first, then
- * those that ask for a certain one, so a Service without a wish takes nothing from the others.
+ * those that ask for a certain one, so a Service without a request takes nothing from the others.
  */
 public final class Allocator {
-  private final List<PoolCapacity> offers;
+  private final List<PoolCapacity> capacities;
   private final List<Request> services;
   private final Grants grants = new Grants();
   private final AddressSearch search;
@@ -28,14 +28,14 @@ public final class Allocator {
   private record Claim(Request service, Family family) {}
 
   private Allocator(
-      List<PoolCapacity> offers, List<Request> services, Map<IpAddress, String> strangers) {
-    this.offers = offers;
+      List<PoolCapacity> capacities, List<Request> services, Map<IpAddress, String> strangers) {
+    this.capacities = capacities;
     this.services = services;
     Map<IpAddress, List<Request>> shown = new HashMap<>();
     for (Request service : services) {
       service.shown().forEach(a -> shown.computeIfAbsent(a, _ -> new ArrayList<>()).add(service));
     }
-    search = new AddressSearch(offers, grants, strangers, shown);
+    search = new AddressSearch(capacities, grants, strangers, shown);
   }
 
   /**
@@ -45,8 +45,8 @@ public final class Allocator {
    * @param strangers by address, a Service of another load balancer that has it
    */
   public static Assignments of(
-      List<PoolCapacity> offers, List<Request> services, Map<IpAddress, String> strangers) {
-    var allocator = new Allocator(offers, services, strangers);
+      List<PoolCapacity> capacities, List<Request> services, Map<IpAddress, String> strangers) {
+    var allocator = new Allocator(capacities, services, strangers);
     allocator.leased().forEach(allocator::keep);
     allocator.remembered().forEach(allocator::keep);
     Map<String, Problem> refusals = allocator.grantTheRest();
@@ -58,11 +58,11 @@ public final class Allocator {
     Map<String, Request> byUid = services.stream().collect(Collectors.toMap(Request::uid, s -> s));
     List<Grant> unchanged = new ArrayList<>();
     List<Grant> edited = new ArrayList<>();
-    for (PoolCapacity offer : offers) {
-      for (Lease lease : offer.pool().ledger().leases()) {
+    for (PoolCapacity capacity : capacities) {
+      for (Lease lease : capacity.pool().ledger().leases()) {
         Request service = byUid.get(lease.uid());
         if (service != null) {
-          var grant = new Grant(service, offer, lease.address());
+          var grant = new Grant(service, capacity, lease.address());
           (service.terms().equals(lease.terms()) ? unchanged : edited).add(grant);
         }
       }
@@ -77,12 +77,13 @@ public final class Allocator {
       for (IpAddress address : service.ours() ? service.shown() : List.<IpAddress>of()) {
         if (grants.of(service, address.family()).isEmpty()) {
           Stream.concat(
-                  offers.stream().filter(offer -> offer.pool().owned().contains(address)),
-                  offers.stream()
+                  capacities.stream().filter(capacity -> capacity.pool().owned().contains(address)),
+                  capacities.stream()
                       .filter(
-                          offer -> offer.problem().isEmpty() && offer.listed().contains(address)))
+                          capacity ->
+                              capacity.problem().isEmpty() && capacity.listed().contains(address)))
               .findFirst()
-              .ifPresent(offer -> found.add(new Grant(service, offer, address)));
+              .ifPresent(capacity -> found.add(new Grant(service, capacity, address)));
         }
       }
     }
@@ -97,7 +98,7 @@ public final class Allocator {
         grants.of(service, family).isEmpty() || service.shown().contains(grant.address());
     if (first
         && service.families().contains(family)
-        && grant.offer().keeps().test(grant.address())
+        && grant.capacity().keeps().test(grant.address())
         && !grant.wasMistaken()
         && grants.objection(grant).isEmpty()) {
       grants.put(grant);
@@ -110,11 +111,13 @@ public final class Allocator {
         services.stream()
             .flatMap(
                 service -> service.families().stream().map(family -> new Claim(service, family)))
-            .filter(c -> grants.of(c.service, c.family).filter(c.service.wish()::isMetBy).isEmpty())
+            .filter(
+                c ->
+                    grants.of(c.service, c.family).filter(c.service.requested()::isMetBy).isEmpty())
             .sorted(
                 Comparator.<Claim, Boolean>comparing(
                         c -> search.inherited(c.service, c.family).isEmpty())
-                    .thenComparing(c -> c.service.wish().address(c.family).isEmpty()))
+                    .thenComparing(c -> c.service.requested().address(c.family).isEmpty()))
             .toList();
     Map<Claim, Problem> problems = new LinkedHashMap<>();
     for (Claim claim : open) {

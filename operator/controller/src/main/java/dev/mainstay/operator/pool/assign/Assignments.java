@@ -40,10 +40,10 @@ public record Assignments(List<Grant> grants, Map<String, Problem> refusals) {
                 Collectors.mapping(Grant::service, Collectors.toList())));
   }
 
-  public Ledger ledger(PoolCapacity offer) {
-    Pool pool = offer.pool();
+  public Ledger ledger(PoolCapacity capacity) {
+    Pool pool = capacity.pool();
     List<Lease> leases = in(pool).map(Grant::lease).toList();
-    return pool.ledger().next(pool.spec(), leases, offer.listed());
+    return pool.ledger().next(pool.spec(), leases, capacity.listed());
   }
 
   public List<Use> uses(Pool pool) {
@@ -60,7 +60,7 @@ public record Assignments(List<Grant> grants, Map<String, Problem> refusals) {
   /** In an order that does not depend on the order of the decisions, so that texts stay equal. */
   private Stream<Grant> in(Pool pool) {
     return grants.stream()
-        .filter(grant -> grant.offer().pool().name().equals(pool.name()))
+        .filter(grant -> grant.capacity().pool().name().equals(pool.name()))
         .sorted(Comparator.comparing(Grant::address).thenComparing(g -> g.service().subject()));
   }
 }

@@ -5,7 +5,7 @@ import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.protocol.net.IpAddress;
 
 /** One address of one Service. */
-public record Grant(Request service, PoolCapacity offer, IpAddress address) {
+public record Grant(Request service, PoolCapacity capacity, IpAddress address) {
   Lease lease() {
     return new Lease(
         address,
@@ -21,12 +21,12 @@ public record Grant(Request service, PoolCapacity offer, IpAddress address) {
    * once a minute, and again before they take one.
    */
   boolean wasMistaken() {
-    return offer.nodes().foreign().containsKey(address) && isProvisional();
+    return capacity.nodes().foreign().containsKey(address) && isProvisional();
   }
 
   private boolean isProvisional() {
-    return !offer.nodes().hold(address)
-        && offer.pool().ledger().leases().stream()
+    return !capacity.nodes().hold(address)
+        && capacity.pool().ledger().leases().stream()
             .filter(lease -> lease.address().equals(address) && lease.uid().equals(service.uid()))
             .map(Lease::provisional)
             .findFirst()

@@ -40,14 +40,14 @@ final class Grants {
 
   /** Present if the address would be one more than all pools together may have in use. */
   Optional<Problem> limit(Grant wanted) {
-    if (wanted.offer().pool().borrows()) {
+    if (wanted.capacity().pool().borrows()) {
       return Optional.empty();
     }
     Key replaced = new Key(wanted.service().uid(), wanted.address().family());
     Set<IpAddress> used = new HashSet<>();
     byService.forEach(
         (key, grant) -> {
-          if (!key.equals(replaced) && !grant.offer().pool().borrows()) {
+          if (!key.equals(replaced) && !grant.capacity().pool().borrows()) {
             used.add(grant.address());
           }
         });
@@ -78,13 +78,13 @@ final class Grants {
 
   private Optional<Problem> tooManyPorts(Grant wanted) {
     Request service = wanted.service();
-    Pool pool = wanted.offer().pool();
+    Pool pool = wanted.capacity().pool();
     if (service.ports().size() <= FEW_PORTS) {
       return Optional.empty();
     }
     int used =
         all()
-            .filter(grant -> grant.offer().pool().name().equals(pool.name()))
+            .filter(grant -> grant.capacity().pool().name().equals(pool.name()))
             .map(Grant::service)
             .filter(user -> !user.uid().equals(service.uid()))
             .mapToInt(user -> user.ports().size())

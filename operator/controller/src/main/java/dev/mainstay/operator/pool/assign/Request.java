@@ -32,7 +32,7 @@ public record Request(
     List<ServicePort> ports,
     Optional<Integer> healthPort,
     Map<String, String> selector,
-    AddressRequest wish,
+    AddressRequest requested,
     List<IpAddress> shown,
     boolean ours) {
   public static final String CLASS = "mainstay.dev/vrrp";
@@ -101,6 +101,7 @@ public record Request(
   /** Changes with each edit that may end the sharing of an address. */
   String terms() {
     return ConfigHash.of(
-        List.of(ports, local(), selector, wish.sharingKey(), wish.addresses()).toString());
+        List.of(ports, local(), selector, requested.sharingKey(), requested.addresses())
+            .toString());
   }
 }

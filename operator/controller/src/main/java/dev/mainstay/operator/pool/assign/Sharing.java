@@ -19,7 +19,7 @@ final class Sharing {
   /** Empty if it may. {@code users}: the other Services with this address. */
   static Optional<Problem> objection(Grant wanted, List<Request> users) {
     return wanted
-        .offer()
+        .capacity()
         .reserved()
         .map(reserved -> onEndpoint(wanted, reserved))
         .orElseGet(() -> users.stream().flatMap(user -> onRange(wanted, user).stream()).findFirst())
@@ -29,7 +29,7 @@ final class Sharing {
 
   /** Ports past the limit are not read, so they could be those of a neighbour or of the API. */
   private static Optional<Problem> unknownPorts(Grant wanted, List<Request> users) {
-    if (users.isEmpty() && wanted.offer().reserved().isEmpty()) {
+    if (users.isEmpty() && wanted.capacity().reserved().isEmpty()) {
       return Optional.empty();
     }
     return Stream.concat(Stream.of(wanted.service()), users.stream())
@@ -48,14 +48,16 @@ final class Sharing {
    * same key, such as "true", so their address counts only if the Service fits there.
    */
   static Optional<Grant> partner(Request service, Family family, Grants grants) {
-    AddressRequest wish = service.wish();
+    AddressRequest requested = service.requested();
     List<Grant> sameKey =
         grants
             .all()
-            .filter(_ -> !wish.sharingKey().isEmpty())
-            .filter(grant -> grant.service().wish().sharingKey().equals(wish.sharingKey()))
+            .filter(_ -> !requested.sharingKey().isEmpty())
             .filter(
-                grant -> grant.address().family() == family && wish.allows(grant.offer().pool()))
+                grant -> grant.service().requested().sharingKey().equals(requested.sharingKey()))
+            .filter(
+                grant ->
+                    grant.address().family() == family && requested.allows(grant.capacity().pool()))
             .toList();
     return Stream.concat(
             sameKey.stream()
@@ -65,17 +67,18 @@ final class Sharing {
   }
 
   private static boolean fitsBeside(Request service, Grant other, Grants grants) {
-    Pool pool = other.offer().pool();
+    Pool pool = other.capacity().pool();
     return pool.sharesAcrossNamespaces()
-        && other.offer().usable().contains(other.address())
+        && other.capacity().usable().contains(other.address())
         && pool.spec().admits(service.namespace())
-        && (pool.spec().autoAssign() || service.wish().pool().given())
-        && grants.objection(new Grant(service, other.offer(), other.address())).isEmpty();
+        && (pool.spec().autoAssign() || service.requested().pool().given())
+        && grants.objection(new Grant(service, other.capacity(), other.address())).isEmpty();
   }
 
   private static Optional<Problem> onEndpoint(Grant wanted, ReservedPorts reserved) {
     String address =
-        "%s, the API's address in %s".formatted(wanted.address(), wanted.offer().pool().subject());
+        "%s, the API's address in %s"
+            .formatted(wanted.address(), wanted.capacity().pool().subject());
     String otherwise =
         "or ask for a pool with a range by the annotation " + AddressRequest.POOL + ".";
     if (wanted.service().local()) {
@@ -107,10 +110,11 @@ final class Sharing {
                       "%s, and is in another namespace. Ask for another address, or %s to share it."
                           .formatted(taken, remedy)));
     }
-    String key = service.wish().sharingKey();
+    String key = service.requested().sharingKey();
     boolean bothAsk =
-        Stream.of(service, user).allMatch(s -> s.wish().addresses().contains(wanted.address()));
-    if (!key.equals(user.wish().sharingKey()) || (key.isEmpty() && !bothAsk)) {
+        Stream.of(service, user)
+            .allMatch(s -> s.requested().addresses().contains(wanted.address()));
+    if (!key.equals(user.requested().sharingKey()) || (key.isEmpty() && !bothAsk)) {
       return problem(
           PoolReason.ADDRESS_TAKEN,
           "%s. Ask for another address, or give both Services the same annotation %s to share it."
@@ -130,16 +134,16 @@ final class Sharing {
   /** Returns what has to change; empty if nothing. */
   private static Optional<String> acrossNamespaces(Grant wanted, Request user) {
     Request service = wanted.service();
-    Pool pool = wanted.offer().pool();
+    Pool pool = wanted.capacity().pool();
     // As with spec.namespaces, an edit of the pool takes no address away.
     boolean bothHaveIt =
         Stream.of(service, user).allMatch(s -> s.ours() && s.shown().contains(wanted.address()));
-    String key = service.wish().sharingKey();
+    String key = service.requested().sharingKey();
     List<String> changes = new ArrayList<>();
     if (!pool.sharesAcrossNamespaces() && !bothHaveIt) {
       changes.add("set spec.shareAcrossNamespaces in " + pool.subject());
     }
-    if (key.isEmpty() || !key.equals(user.wish().sharingKey())) {
+    if (key.isEmpty() || !key.equals(user.requested().sharingKey())) {
       changes.add("give both Services the same annotation " + AddressRequest.SHARING_KEY);
     }
     // The same selector finds different pods in each namespace.

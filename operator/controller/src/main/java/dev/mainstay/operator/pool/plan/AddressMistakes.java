@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with an address in a range or in a wish. Each text ends a sentence about the field.
+ * What is wrong with an address in a range or in a request. Each text ends a sentence about the
+ * field.
  */
 public final class AddressMistakes {
   private static final Pattern MAPPED = Pattern.compile("(?i)(?<![\\p{XDigit}:])[0:]+:ffff:");

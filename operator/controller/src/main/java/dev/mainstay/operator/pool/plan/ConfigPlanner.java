@@ -33,18 +33,18 @@ public final class ConfigPlanner {
     pools.forEach(pool -> pool.instances().forEach(instance -> stored.add(instance.routerId())));
   }
 
-  public PoolConfig next(PoolCapacity offer, PoolSlot slot, List<PoolConfig.Use> uses) {
-    PoolNodes nodes = offer.nodes();
+  public PoolConfig next(PoolCapacity capacity, PoolSlot slot, List<PoolConfig.Use> uses) {
+    PoolNodes nodes = capacity.nodes();
     int interval = timing(nodes).advertisementMillis();
-    if (offer.pool().borrows()) {
+    if (capacity.pool().borrows()) {
       return new PoolConfig(slot, interval, List.of(), List.of(), List.of());
     }
     var membership = Membership.next(nodes);
-    Set<IpAddress> addresses = new TreeSet<>(offer.prepared());
+    Set<IpAddress> addresses = new TreeSet<>(capacity.prepared());
     uses.forEach(use -> addresses.add(use.address()));
     List<Instance> instances = new ArrayList<>();
     for (IpAddress address : addresses) {
-      Optional<Instance> old = offer.pool().config().flatMap(config -> config.instance(address));
+      Optional<Instance> old = capacity.pool().config().flatMap(config -> config.instance(address));
       List<Seat> seats =
           membership.members().stream()
               .flatMap(node -> seat(nodes, node, address, old).stream())
@@ -54,7 +54,7 @@ public final class ConfigPlanner {
                           seat.node(),
                           seat.nic(),
                           seat.source(),
-                          joins(seat.node(), old, offer.pool(), membership)))
+                          joins(seat.node(), old, capacity.pool(), membership)))
               .toList();
       routerId(old).ifPresent(id -> instances.add(new Instance(address, id, seats)));
     }
@@ -65,7 +65,7 @@ public final class ConfigPlanner {
             .collect(Collectors.toSet());
     List<String> speakers = membership.speakers().stream().filter(seated::contains).toList();
     return new PoolConfig(
-        slot, interval, speakers, instances, uses, NodeStates.NONE, offer.claimed());
+        slot, interval, speakers, instances, uses, NodeStates.NONE, capacity.claimed());
   }
 
   /**

@@ -53,7 +53,7 @@ record Overlaps(Map<IpAddress, String> skipped, List<Conflict> conflicts) {
       }
     }
     // An edit of an older pool takes nothing from a pool that has the address already.
-    older.forEach(offer -> checkPool.accept(offer.listed().minus(claimed), offer.pool()));
+    older.forEach(capacity -> checkPool.accept(capacity.listed().minus(claimed), capacity.pool()));
     if (!pool.borrows()) {
       Map<IpAddress, String> hosts = hosts(nodes, named, claimed, cluster);
       hosts.keySet().removeAll(skipped.keySet());

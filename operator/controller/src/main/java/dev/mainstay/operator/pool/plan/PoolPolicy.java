@@ -29,7 +29,7 @@ public final class PoolPolicy {
 
   private final List<Pool> pools;
   private final Cluster cluster;
-  private final List<PoolCapacity> offers = new ArrayList<>();
+  private final List<PoolCapacity> capacities = new ArrayList<>();
   private final int used;
   private final Reserve reserve;
 
@@ -42,19 +42,19 @@ public final class PoolPolicy {
   }
 
   /** {@code all}: oldest pool first, which wins if two want the same. */
-  public static List<PoolCapacity> offers(List<PoolNodes> all, Cluster cluster) {
+  public static List<PoolCapacity> capacities(List<PoolNodes> all, Cluster cluster) {
     var policy = new PoolPolicy(all, cluster);
     for (PoolNodes nodes : all) {
-      policy.offers.add(nodes.pool().borrows() ? policy.borrowed(nodes) : policy.ranges(nodes));
+      policy.capacities.add(nodes.pool().borrows() ? policy.borrowed(nodes) : policy.ranges(nodes));
     }
-    return List.copyOf(policy.offers);
+    return List.copyOf(policy.capacities);
   }
 
   private PoolCapacity ranges(PoolNodes nodes) {
     Pool pool = nodes.pool();
     Ranges ranges = Ranges.of(pool.spec().addresses());
     AddressSet named = ranges.addresses().minus(Subnets.reserved(nodes));
-    Overlaps overlaps = Overlaps.of(nodes, named, offers, pools, cluster);
+    Overlaps overlaps = Overlaps.of(nodes, named, capacities, pools, cluster);
     AddressSet listed = named.minus(AddressSet.of(overlaps.skipped().keySet()));
     Optional<Problem> fault =
         unreadable(pool)
@@ -134,7 +134,7 @@ public final class PoolPolicy {
     Optional<Problem> problem =
         danger
             .or(() -> unreadable(pool))
-            .or(() -> overlap(pool, Overlaps.of(nodes, listed, offers, pools, cluster)))
+            .or(() -> overlap(pool, Overlaps.of(nodes, listed, capacities, pools, cluster)))
             .or(() -> noSlot(nodes));
     // Only its agent can tell that a node has no IPVS.
     boolean checked =

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
   void putInto(ConditionSet conditions) {
     Optional<Problem> stalled =
-        state.offer().problem().filter(_ -> !state.pool().deleted()).or(this::inUse);
+        state.capacity().problem().filter(_ -> !state.pool().deleted()).or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
     Line available = available();
     Optional<Problem> badlyHeld =
@@ -56,7 +56,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
     boolean deleted = state.pool().deleted();
     List<String> kept =
         state.users().keySet().stream()
-            .filter(address -> deleted || !state.offer().listed().contains(address))
+            .filter(address -> deleted || !state.capacity().listed().contains(address))
             .map(address -> "%s (%s)".formatted(address, Problem.some(state.services(address))))
             .toList();
     return Optional.of(kept)
@@ -74,7 +74,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
 
   /** A node that is down holds nothing up, unless another one has to join. */
   private Optional<Problem> waiting() {
-    PoolNodes nodes = state.offer().nodes();
+    PoolNodes nodes = state.capacity().nodes();
     List<String> up = nodes.all().stream().filter(Node::ready).map(Node::name).toList();
     List<SpeakerStatus> unready = speakers.stream().filter(speaker -> !speaker.ready()).toList();
     if (unready.size() == speakers.size()
@@ -94,7 +94,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
                   .map(s -> "node %s: %s".formatted(s.name(), s.problem()))
                   .collect(Collectors.joining("; "))));
     }
-    if (state.pool().borrows() && state.offer().usable().isEmpty()) {
+    if (state.pool().borrows() && state.capacity().usable().isEmpty()) {
       return Optional.of(
           problem(
               PoolReason.NO_HOLDER,
@@ -124,7 +124,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
           Truth.FALSE,
           PoolReason.NO_BACKUP,
           "Fewer than two nodes can hold addresses. "
-              + (state.offer().problem().isPresent()
+              + (state.capacity().problem().isPresent()
                   ? "First correct what Stalled names."
                   : "Add a node, or repair one."));
     }

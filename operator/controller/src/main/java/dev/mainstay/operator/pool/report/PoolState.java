@@ -22,18 +22,18 @@ import java.util.TreeMap;
  * @param replacing whether pods run an old template
  */
 public record PoolState(
-    PoolCapacity offer,
+    PoolCapacity capacity,
     SortedMap<IpAddress, List<Request>> users,
     List<HolderStatus> holdings,
     Optional<PoolConfig> next,
     boolean replacing) {
   public Pool pool() {
-    return offer.pool();
+    return capacity.pool();
   }
 
   /** The address of an endpoint has ports for any number of Services. */
   public int free() {
-    return offer.free(pool().borrows() ? Set.of() : users.keySet());
+    return capacity.free(pool().borrows() ? Set.of() : users.keySet());
   }
 
   /** By address that has another holder than in the last status, the text of the Event. */
@@ -59,7 +59,7 @@ public record PoolState(
 
   /** Whether nothing will change only because time passes. */
   public boolean atRest() {
-    PoolNodes nodes = offer.nodes();
+    PoolNodes nodes = capacity.nodes();
     return !replacing
         && (next.isEmpty() || next.equals(pool().config()))
         && holdings.stream().noneMatch(HolderStatus::settling)

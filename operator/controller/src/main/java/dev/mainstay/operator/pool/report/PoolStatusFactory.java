@@ -33,7 +33,7 @@ public final class PoolStatusFactory {
   /** {@code namespace}: of the pool's pods. */
   public static AddressPoolStatus of(
       PoolState state, long generation, String namespace, Clock clock) {
-    PoolNodes nodes = state.offer().nodes();
+    PoolNodes nodes = state.capacity().nodes();
     List<SpeakerStatus> speakers =
         nodes.all().stream().map(node -> speaker(state, node, namespace)).toList();
     ConditionSet conditions = conditions(state.pool(), generation, clock);
@@ -124,7 +124,7 @@ public final class PoolStatusFactory {
   }
 
   private static Optional<String> problem(PoolState state, Node node, String namespace) {
-    PoolNodes nodes = state.offer().nodes();
+    PoolNodes nodes = state.capacity().nodes();
     Optional<PoolReport> report = nodes.report(node);
     if (report.isEmpty()) {
       return Optional.of(
@@ -159,8 +159,8 @@ public final class PoolStatusFactory {
 
   /** Such a node is still ready if it can hold the pool's IPv4 addresses. */
   private static Optional<String> ipv6Lack(PoolState state, Node node) {
-    return state.offer().prepared().stream()
-        .flatMap(address -> state.offer().nodes().ipv6Lack(node, address).stream())
+    return state.capacity().prepared().stream()
+        .flatMap(address -> state.capacity().nodes().ipv6Lack(node, address).stream())
         .findFirst()
         .map(
             lack ->

@@ -63,7 +63,7 @@ public record ServiceUpdate(
         .ifPresent(worst -> lines.put(ConditionType.ADDRESS_HELD, worst.line()));
     String reserved =
         grants.stream()
-            .flatMap(g -> g.offer().reserved().stream())
+            .flatMap(g -> g.capacity().reserved().stream())
             .map(String::valueOf)
             .distinct()
             .collect(Collectors.joining(","));
@@ -109,7 +109,8 @@ public record ServiceUpdate(
   private static Line assigned(Request request, List<Grant> grants, @Nullable Problem refusal) {
     String has =
         grants.stream()
-            .map(grant -> "%s from %s".formatted(grant.address(), grant.offer().pool().subject()))
+            .map(
+                grant -> "%s from %s".formatted(grant.address(), grant.capacity().pool().subject()))
             .collect(Collectors.joining(" and "));
     if (refusal == null) {
       return new Line(

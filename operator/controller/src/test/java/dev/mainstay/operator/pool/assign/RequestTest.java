@@ -41,7 +41,7 @@ class RequestTest {
         "loadBalancerIP=192.0.2.1 address="
       })
   void firstFieldThatIsGivenNamesTheAddress(String words) {
-    assertThat(wish(words).addresses()).containsExactly(IpAddress.of("192.0.2.1"));
+    assertThat(requested(words).addresses()).containsExactly(IpAddress.of("192.0.2.1"));
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class RequestTest {
         "metallb.universe.tf/address-pool=lan metallb.universe.tf/allow-shared-ip=k"
       })
   void poolAndKeyAreAlsoReadInTheWordsOfMetalLb(String words) {
-    assertThat(wish(words))
+    assertThat(requested(words))
         .extracting(w -> w.pool().value(), AddressRequest::sharingKey)
         .containsExactly("lan", "k");
   }
@@ -64,7 +64,7 @@ class RequestTest {
     service.getMetadata().getAnnotations().put(Labels.ADDRESSES, " 192.0.2.1 , 2001:db8::1\n");
 
     // Then
-    assertThat(Request.of(service).wish().addresses())
+    assertThat(Request.of(service).requested().addresses())
         .containsExactly(IpAddress.of("192.0.2.1"), IpAddress.of("2001:db8::1"));
   }
 
@@ -90,15 +90,15 @@ class RequestTest {
           """)
   void mistakeNamesTheFieldAndLeavesNoAddress(String text, String message) {
     // When
-    AddressRequest wish = wish("address=" + text);
+    AddressRequest requested = requested("address=" + text);
 
     // Then
-    assertThat(wish.mistake().orElse(""))
+    assertThat(requested.mistake().orElse(""))
         .startsWith("annotation mainstay.dev/addresses '%s' %s".formatted(text, message));
-    assertThat(wish.addresses()).isEmpty();
+    assertThat(requested.addresses()).isEmpty();
   }
 
-  private static AddressRequest wish(String words) {
-    return Request.of(Services.of("web", words)).wish();
+  private static AddressRequest requested(String words) {
+    return Request.of(Services.of("web", words)).requested();
   }
 }

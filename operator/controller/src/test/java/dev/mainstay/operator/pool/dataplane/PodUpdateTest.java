@@ -48,7 +48,7 @@ class PodUpdateTest {
         Stream.of(pod(1, first), pod(2, second), pod(3, third)).flatMap(Optional::stream).toList();
 
     // When
-    var update = PodUpdate.of(sim.offer("lan").nodes(), pods, "new", sim.time.instant());
+    var update = PodUpdate.of(sim.capacity("lan").nodes(), pods, "new", sim.time.instant());
 
     // Then
     assertThat(update).isEqualTo(new PodUpdate(outdated, Optional.ofNullable(next)));
@@ -94,7 +94,7 @@ class PodUpdateTest {
 
   private Workload workload(String pool) {
     var settings = new OperandSettings("mainstay-system", "example.com/dataplane:1", List.of());
-    return PoolDaemonSet.of(sim.offer(pool).nodes(), new PoolSlot(0), settings);
+    return PoolDaemonSet.of(sim.capacity(pool).nodes(), new PoolSlot(0), settings);
   }
 
   /** Also puts the node into the state that the words name. */

@@ -142,7 +142,7 @@ class LargeRangeTest {
 
     // Then
     assertThat(sim.outcome("web")).isEqualTo(outcome);
-    assertThat(sim.offer("lan").problem()).isEmpty();
+    assertThat(sim.capacity("lan").problem()).isEmpty();
     assertInstances();
   }
 
@@ -158,7 +158,7 @@ class LargeRangeTest {
     // Then
     assertThat(sim.settle().config("lan").instance(IpAddress.of(address)).isPresent())
         .isEqualTo(stays);
-    assertThat(sim.offer("lan").problem()).isEmpty();
+    assertThat(sim.capacity("lan").problem()).isEmpty();
   }
 
   @Test
@@ -184,8 +184,8 @@ class LargeRangeTest {
     sim.pool("old", "addresses: [10.0.2.1, 10.0.1.200]").settle();
 
     // Then
-    assertThat(sim.offer("lan").problem()).isEmpty();
-    assertThat(sim.offer("old").problem().orElseThrow().message()).contains("AddressPool lan");
+    assertThat(sim.capacity("lan").problem()).isEmpty();
+    assertThat(sim.capacity("old").problem().orElseThrow().message()).contains("AddressPool lan");
   }
 
   @Test

@@ -83,15 +83,15 @@ class PoolPolicyTest {
     cause.accept(sim);
 
     // When
-    PoolCapacity offer = sim.pool("lan", spec).settle().offer("lan");
+    PoolCapacity capacity = sim.pool("lan", spec).settle().capacity("lan");
 
     // Then
-    assertThat(offer.problem().orElseThrow().reason().text()).isEqualTo(reason);
-    assertThat(offer.problem().orElseThrow().message())
+    assertThat(capacity.problem().orElseThrow().reason().text()).isEqualTo(reason);
+    assertThat(capacity.problem().orElseThrow().message())
         .startsWith("AddressPool lan: ")
         .contains(text);
-    assertThat(offer.usable()).isEmpty();
-    assertThat(offer.prepared()).isEmpty();
+    assertThat(capacity.usable()).isEmpty();
+    assertThat(capacity.prepared()).isEmpty();
   }
 
   @Test
@@ -103,23 +103,24 @@ class PoolPolicyTest {
     sim.around.node(4, true, true);
 
     // Then
-    assertThat(sim.offer("lan").problem().orElseThrow().message()).contains("node n4", "--node-ip");
+    assertThat(sim.capacity("lan").problem().orElseThrow().message())
+        .contains("node n4", "--node-ip");
   }
 
   @Test
   void newPoolOffersNothingUntilItHasSpeakers() {
     // When
-    PoolCapacity offer = sim.pool("lan", RANGE).offer("lan");
+    PoolCapacity capacity = sim.pool("lan", RANGE).capacity("lan");
 
     // Then
-    assertThat(offer.problem()).isEmpty();
-    assertThat(offer.prepared()).hasSize(2);
-    assertThat(offer.usable()).isEmpty();
+    assertThat(capacity.problem()).isEmpty();
+    assertThat(capacity.prepared()).hasSize(2);
+    assertThat(capacity.usable()).isEmpty();
   }
 
   @Test
   void broadcastAddressOfTheSubnetIsLeftOut() {
-    assertThat(sim.pool("lan", "addresses: [192.0.2.254/31]").settle().offer("lan").usable())
+    assertThat(sim.pool("lan", "addresses: [192.0.2.254/31]").settle().capacity("lan").usable())
         .containsExactly(IpAddress.of("192.0.2.254"));
   }
 
@@ -149,7 +150,7 @@ class PoolPolicyTest {
     sim.around.askForVirtualIp("192.0.2.200");
 
     // Then
-    assertThat(sim.settle().offer("lan").usable()).contains(FIRST);
+    assertThat(sim.settle().capacity("lan").usable()).contains(FIRST);
   }
 
   @Test
@@ -161,10 +162,10 @@ class PoolPolicyTest {
     sim.pool("old", "addresses: [192.0.2.210, 192.0.2.200]").settle();
 
     // Then
-    assertThat(sim.offer("lan").usable()).contains(FIRST);
-    assertThat(sim.offer("old").problem().map(Problem::reason))
+    assertThat(sim.capacity("lan").usable()).contains(FIRST);
+    assertThat(sim.capacity("old").problem().map(Problem::reason))
         .contains(PoolReason.ADDRESS_OVERLAP);
-    assertThat(sim.offer("old").prepared()).containsExactly(IpAddress.of("192.0.2.210"));
+    assertThat(sim.capacity("old").prepared()).containsExactly(IpAddress.of("192.0.2.210"));
   }
 
   @Test
@@ -184,14 +185,14 @@ class PoolPolicyTest {
     // Given
     sim.around.serveVirtualIp("192.0.2.100");
     sim.around.silent.add("n3");
-    PoolCapacity unchecked = sim.pool("api", BORROWED).settle().offer("api");
+    PoolCapacity unchecked = sim.pool("api", BORROWED).settle().capacity("api");
 
     // When
     sim.around.silent.clear();
 
     // Then
     assertThat(unchecked.usable()).isEmpty();
-    assertThat(sim.offer("api").usable()).containsExactly(IpAddress.of("192.0.2.100"));
+    assertThat(sim.capacity("api").usable()).containsExactly(IpAddress.of("192.0.2.100"));
     assertThat(sim.settle().config("api").instances()).isEmpty();
   }
 

@@ -79,7 +79,7 @@ class ReleasedPoolTest {
     // Then
     assertThat(Stream.of("web", "dns", "db").map(sim::address))
         .containsExactly("192.0.2.201, 2001:db8::200", "192.0.2.201", "192.0.2.205");
-    assertThat(sim.offer("lan").problem()).isEmpty();
+    assertThat(sim.capacity("lan").problem()).isEmpty();
     assertThat(sim.config("lan").uses())
         .isEqualTo(old.uses())
         .allMatch(

@@ -59,7 +59,7 @@ class PoolPageTest {
     pool.setMetadata(new ObjectMetaBuilder().withName(name).build());
     pool.setSpec(sim.pools.get(name).spec());
     pool.setStatus(sim.status(name));
-    var reports = sim.offer(name).nodes().reports().values();
+    var reports = sim.capacity(name).nodes().reports().values();
     return new PoolPage(PoolPage.rows(pool, reports, _ -> Optional.of(List.of("n3"))).toList());
   }
 }
