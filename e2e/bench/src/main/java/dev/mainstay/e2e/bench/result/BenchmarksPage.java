@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Writes the text of {@code docs/benchmarks.md} from the measured figures. Pure. */
@@ -14,7 +15,7 @@ public final class BenchmarksPage {
       # Benchmarks
 
       The `make bench-...` commands generate this page. Each system runs alone, on three kubeadm control-plane nodes with
-      stacked etcd, in containers on one bridge. Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
+      stacked etcd, in containers on one bridge. Of an even number of runs, the median is the lower middle one.
 
       """;
 
@@ -106,7 +107,7 @@ public final class BenchmarksPage {
     var text =
         new StringBuilder(
             """
-            | scenario | provider | profile | runs | min | median | p99 | disturbed median | disturbed p99 | failed | in flight | requests | reported median |
+            | scenario | provider | profile | runs | min | median | slowest | disturbed median | disturbed slowest | failed | in flight | requests | reported median |
             |---|---|---|---|---|---|---|---|---|---|---|---|---|
             """);
     for (Scenario scenario : Scenario.values()) {
@@ -120,9 +121,9 @@ public final class BenchmarksPage {
                     row.runs(),
                     row.minMs(),
                     row.medianMs(),
-                    row.p99Ms(),
+                    slowest(row, FaultRun::outageMs),
                     row.disturbedMedianMs(),
-                    row.disturbedP99Ms(),
+                    slowest(row, FaultRun::disturbedMs),
                     row.failedRequests(),
                     row.inHandRequests(),
                     row.requests(),
@@ -134,5 +135,9 @@ public final class BenchmarksPage {
 
   private static List<FaultTableRow> rows(FaultTable table, Scenario scenario) {
     return table.rows().stream().filter(row -> row.scenario().equals(scenario.label())).toList();
+  }
+
+  private static long slowest(FaultTableRow row, ToLongFunction<FaultRun> millis) {
+    return row.samples().stream().mapToLong(millis).max().orElseThrow();
   }
 }

@@ -36,7 +36,7 @@ final class ClientsChart {
   }
 
   private static List<Bar> bars(FaultTable table, ClientKind kind) {
-    var row = new ClientRow(Scenario.NODE_KILL, kind, null);
+    var row = new ClientRow(Scenario.NODE_KILL, kind);
     return MeasuredSystem.WITH_CLIENTS.stream().flatMap(system -> bar(row, table, system)).toList();
   }
 

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.ClientRow.Figures;
-import dev.mainstay.e2e.bench.result.ClientRow.Goal;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Ending;
 import java.util.EnumSet;
@@ -35,7 +34,7 @@ public final class ClientsSection {
         API server holds the lock of its address allocator until the write to the dead leader times out.
       - All changes go directly to an API server that the fault leaves alone. **etcd accepts writes** is the time until
         the first of them succeeds, or a longer pause after it.
-      - A run ends when all clients work again, or after %d s. A goal with one number is for both median and p99.
+      - A run ends when all clients work again, or after %d s.
       """
           .formatted(ClientTimes.LIMIT_SECONDS);
 
@@ -58,26 +57,23 @@ public final class ClientsSection {
         + systems(table);
   }
 
-  /** Returns the figures with their goals, also for the console. */
+  /** Returns the figures, also for the console. */
   public static String tables(FaultTable table) {
     String withLeader = rows(table, true);
     List<FaultRun> runs = table.rows().stream().flatMap(row -> row.samples().stream()).toList();
-    return "Each cell has the median and the p99 in seconds, and in brackets the number of runs.\n\n"
+    return "Each cell has the median and the slowest run in seconds, and in brackets the number of runs.\n\n"
         + head()
         + rows(table, false)
         + (withLeader.isEmpty()
             ? ""
-            : "\nIn every third run, the fault also ends etcd's leader. The time until etcd accepts"
-                + " writes in that run is added\nto the goal.\n\n"
-                + head()
-                + withLeader)
+            : "\nIn every third run, the fault also ends etcd's leader.\n\n" + head() + withLeader)
         + "\nIn %d of %d runs the probe was late by more than %d ms.\n"
             .formatted(
                 runs.stream().filter(FaultRun::late).count(), runs.size(), FaultRun.LATE_MILLIS);
   }
 
   private static String head() {
-    return "| fault | client | %s | goal | Mainstay's result |\n|---|---|%s---|---|\n"
+    return "| fault | client | %s |\n|---|---|%s\n"
         .formatted(
             MeasuredSystem.WITH_CLIENTS.stream().map(ClientsSection::name).collect(joining(" | ")),
             "---|".repeat(MeasuredSystem.WITH_CLIENTS.size()));
@@ -91,28 +87,17 @@ public final class ClientsSection {
           MeasuredSystem.WITH_CLIENTS.stream().map(s -> row.figures(table, s, leaderDied)).toList();
       boolean matters = leaderDied || row.kind() != ClientKind.DIRECT_WRITER;
       if (matters && cells.stream().anyMatch(Optional::isPresent)) {
-        Goal goal = row.goal();
         text.append(
-            "| %s | %s | %s | %s | %s |\n"
+            "| %s | %s | %s |\n"
                 .formatted(
                     named.add(row.scenario()) ? fault(row.scenario()) : "",
                     row.kind().text(),
                     cells.stream()
                         .map(c -> c.map(Figures::text).orElse(""))
-                        .collect(joining(" | ")),
-                    goal == null ? "" : goal.text(),
-                    goal == null
-                        ? ""
-                        : row.judged(table, leaderDied)
-                            .map(figures -> result(goal.misses(figures)))
-                            .orElse("not measured")));
+                        .collect(joining(" | "))));
       }
     }
     return text.toString();
-  }
-
-  private static String result(List<String> misses) {
-    return misses.isEmpty() ? "met" : "**missed**: " + String.join(", ", misses);
   }
 
   private static String systems(FaultTable table) {

@@ -3,16 +3,12 @@ package dev.mainstay.e2e.bench.result;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.ClientRow.Figures;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
-import dev.mainstay.e2e.clients.Gap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Writes the page's section that compares IPv6 with IPv4. Pure. */
 public final class Ipv6Section {
   static final String HEADING = "## IPv6";
-
-  private static final int GOAL_PERCENT = 20;
 
   private static final List<Line> LINES =
       List.of(
@@ -26,10 +22,9 @@ public final class Ipv6Section {
       """
       In the dual-stack cluster one node holds both virtual IPs, so the clients of both families see the same faults. They
       run on the worker's host, and etcd's leader survives. The rest is as for [real clients](#real-clients), with the
-      profile Balanced. The goal: no median of IPv6 is more than %d %% above that of IPv4. The direct writes use no
-      virtual IP. The watches follow them, so a watch's time includes their pauses.
-      """
-          .formatted(GOAL_PERCENT);
+      profile Balanced. The direct writes use no virtual IP. The watches follow them, so a watch's time includes
+      their pauses.
+      """;
 
   /** One kind of client, at the first virtual IP of a cluster and at the second. */
   private record Line(Scenario scenario, ClientKind first, ClientKind second) {}
@@ -46,34 +41,31 @@ public final class Ipv6Section {
         + METHOD;
   }
 
-  /** Returns the figures with the goal, also for the console. */
+  /** Returns the figures, also for the console. */
   public static String table(FaultTable table) {
     var text =
         new StringBuilder(
             """
-        Each cell has the median and the p99 in seconds, and in brackets the number of runs.
+        Each cell has the median and the slowest run in seconds, and in brackets the number of runs.
 
-        | fault | client | dual stack: IPv4 | dual stack: IPv6 | IPv6 only | goal |
-        |---|---|---|---|---|---|
+        | fault | client | dual stack: IPv4 | dual stack: IPv6 | IPv6 only |
+        |---|---|---|---|---|
         """);
     for (Line line : LINES) {
-      var first = new ClientRow(line.scenario(), line.first(), null);
-      var second = new ClientRow(line.scenario(), line.second(), null);
+      var first = new ClientRow(line.scenario(), line.first());
+      var second = new ClientRow(line.scenario(), line.second());
       Optional<Figures> ipv4 = first.figures(table, MeasuredSystem.MAINSTAY_DUAL_STACK, false);
       Optional<Figures> ipv6 = second.figures(table, MeasuredSystem.MAINSTAY_DUAL_STACK, false);
       Optional<Figures> only = first.figures(table, MeasuredSystem.MAINSTAY_IPV6, false);
-      Optional<Gap> worst =
-          Stream.concat(ipv6.stream(), only.stream()).map(Figures::median).max(Gap::compareTo);
-      if (worst.isPresent()) {
+      if (ipv6.isPresent() || only.isPresent()) {
         text.append(
-            "| %s | %s | %s | %s | %s | %s |\n"
+            "| %s | %s | %s | %s | %s |\n"
                 .formatted(
                     ClientsSection.fault(line.scenario()),
                     line.first().text(),
                     cell(ipv4),
                     cell(ipv6),
-                    cell(only),
-                    ipv4.map(figures -> result(figures.median(), worst.get())).orElse("")));
+                    cell(only)));
       }
     }
     return text + directWrites(table);
@@ -81,24 +73,16 @@ public final class Ipv6Section {
 
   /** They use no virtual IP, so they show how much of a switchover's time is the machine's. */
   private static String directWrites(FaultTable table) {
-    var row = new ClientRow(Scenario.SWITCHOVER, ClientKind.DIRECT_WRITER, null);
+    var row = new ClientRow(Scenario.SWITCHOVER, ClientKind.DIRECT_WRITER);
     Optional<Figures> dual = row.figures(table, MeasuredSystem.MAINSTAY_DUAL_STACK, false);
     Optional<Figures> only = row.figures(table, MeasuredSystem.MAINSTAY_IPV6, false);
     return dual.isEmpty() && only.isEmpty()
         ? ""
-        : "| %s | longest pause of the direct writes | %s | | %s | |\n"
+        : "| %s | longest pause of the direct writes | %s | | %s |\n"
             .formatted(ClientsSection.fault(Scenario.SWITCHOVER), cell(dual), cell(only));
   }
 
   private static String cell(Optional<Figures> figures) {
     return figures.map(Figures::text).orElse("not measured");
-  }
-
-  private static String result(Gap ipv4, Gap ipv6) {
-    long allowed = ipv4.millis() * (100 + GOAL_PERCENT) / 100;
-    return ipv6.over() && ipv6.millis() <= allowed
-        ? "met"
-        : "**missed** by "
-            + ClientRow.seconds(new Gap(Math.max(0, ipv6.millis() - allowed), ipv6.over()));
   }
 }

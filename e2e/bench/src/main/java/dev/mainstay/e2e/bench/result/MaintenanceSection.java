@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The section about drains, reboots and upgrades in {@code docs/benchmarks.md}. Pure. */
 public final class MaintenanceSection {
@@ -34,58 +32,38 @@ public final class MaintenanceSection {
       - The member that stops is killed. Its node has the virtual IP, but not etcd's leader.
       """;
 
-  /** {@code met} is null if the figures cannot show whether the goal is met. */
-  private record Line(
-      String what,
-      List<Scenario> scenarios,
-      Function<FaultRun, String> figure,
-      String goal,
-      @Nullable Predicate<FaultRun> met) {}
+  private record Line(String what, List<Scenario> scenarios, Function<FaultRun, String> figure) {}
 
   private static final List<Line> LINES =
       List.of(
           new Line(
               "three drains begin together: drains that end",
               List.of(THREE_DRAINS),
-              run -> String.valueOf(drains(run).ended()),
-              "one",
-              run -> drains(run).ended() == 1),
+              run -> String.valueOf(drains(run).ended())),
           new Line(
               "one node is dead, and another is drained",
               List.of(UNSAFE_DRAIN),
-              run -> outcome(drains(run)),
-              "waits, and an Event says why",
-              run -> drains(run).ended() == 0 && drains(run).warned()),
+              run -> outcome(drains(run))),
           new Line(
               "rolling reboot: writes that fail after the drain",
               List.of(REBOOT),
-              MaintenanceSection::failures,
-              "none",
-              run -> run.failed() == 0),
+              MaintenanceSection::failures),
           new Line(
               "etcd and the API server restart, as in an upgrade: writes that fail after the drain",
               List.of(DRAINED_RESTART),
-              MaintenanceSection::failures,
-              "none",
-              run -> run.failed() == 0),
+              MaintenanceSection::failures),
           new Line(
               "these drains: seconds",
               List.of(REBOOT, DRAINED_RESTART),
-              run -> seconds(drains(run).millis()),
-              "20",
-              run -> drains(run).millis() <= 20_000),
+              run -> seconds(drains(run).millis())),
           new Line(
               "these drains: writes that fail",
               List.of(REBOOT, DRAINED_RESTART),
-              run -> String.valueOf(drains(run).failed()),
-              "only those in flight",
-              null),
+              run -> String.valueOf(drains(run).failed())),
           new Line(
               "an etcd member stops with no drain: seconds that a connection hangs",
               List.of(ETCD_STOP),
-              run -> (run.over() ? "" : "over ") + seconds(run.outageMs()),
-              "5",
-              run -> run.over() && run.outageMs() <= 5000));
+              run -> (run.over() ? "" : "over ") + seconds(run.outageMs())));
 
   private MaintenanceSection() {}
 
@@ -100,21 +78,19 @@ public final class MaintenanceSection {
   /** Returns the table in Markdown. */
   public static String table(FaultTable table) {
     return """
-        | on three nodes | Mainstay | kube-vip | kubeadm's documented files | Mainstay's goal |
-        |---|---|---|---|---|
+        | on three nodes | Mainstay | kube-vip | kubeadm's documented files |
+        |---|---|---|---|
         """
         + LINES.stream().map(line -> text(line, table)).collect(joining());
   }
 
   private static String text(Line line, FaultTable table) {
-    List<FaultRun> ours = runs(line, table, MeasuredSystem.MAINSTAY_BALANCED);
-    return "| %s | %s | %s | %s | %s |\n"
+    return "| %s | %s | %s | %s |\n"
         .formatted(
             line.what(),
-            cell(line, ours),
+            cell(line, runs(line, table, MeasuredSystem.MAINSTAY_BALANCED)),
             cell(line, runs(line, table, MeasuredSystem.KUBE_VIP_DEFAULT)),
-            cell(line, runs(line, table, MeasuredSystem.KUBEADM_DOCUMENT)),
-            goal(line, ours));
+            cell(line, runs(line, table, MeasuredSystem.KUBEADM_DOCUMENT)));
   }
 
   private static List<FaultRun> runs(Line line, FaultTable table, MeasuredSystem system) {
@@ -128,14 +104,6 @@ public final class MaintenanceSection {
     return runs.isEmpty()
         ? "not measured"
         : runs.stream().map(line.figure()).collect(joining(", "));
-  }
-
-  private static String goal(Line line, List<FaultRun> runs) {
-    Predicate<FaultRun> met = line.met();
-    if (met == null || runs.isEmpty()) {
-      return line.goal();
-    }
-    return line.goal() + (runs.stream().allMatch(met) ? ": met" : ": **missed**");
   }
 
   private static String outcome(Drains drains) {

@@ -34,23 +34,23 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
   public record Times(List<Long> millis, long limitMillis) implements Figures {
     @Override
     public String text() {
-      Spread spread = spread();
+      Spread spread = Spread.of(millis);
       if (millis.size() == 1 || spread.min() == limitMillis) {
         return "%s (%s)"
             .formatted(text(spread.min()), millis.size() == 1 ? "1 run" : millis.size() + " runs");
       }
-      return "min %s, median %s, p99 %s (%d runs)"
-          .formatted(text(spread.min()), text(spread.median()), text(spread.p99()), millis.size());
+      return "min %s, median %s, slowest %s (%d runs)"
+          .formatted(
+              text(spread.min()),
+              text(spread.median()),
+              text(Collections.max(millis)),
+              millis.size());
     }
 
     private String text(long time) {
       return time == limitMillis
           ? "not within " + Duration.ofMillis(time).toSeconds() + " s"
           : time + " ms";
-    }
-
-    Spread spread() {
-      return Spread.of(millis);
     }
   }
 
@@ -88,7 +88,7 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
     }
   }
 
-  /** What pools of different sizes use. The others are compared with the first. */
+  /** What pools of different sizes use. */
   public record Sizes(List<Size> pools) implements Figures {
     /** The mean of a pool's pods, in the units of {@link Idle.Pod}. */
     public record Size(String range, double cpuPercent, double memoryMiB) {}
@@ -116,12 +116,8 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
           .formatted(
               firstAnswerMillis.size(),
               Spread.of(firstAnswerMillis).median(),
-              slowest(),
+              Collections.max(firstAnswerMillis),
               otherMoves);
-    }
-
-    long slowest() {
-      return Collections.max(firstAnswerMillis);
     }
   }
 
@@ -137,7 +133,7 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
   public record Growth(long beforeMiB, long afterMiB) implements Figures {
     @Override
     public String text() {
-      return "%+d MiB, from %d to %d MiB".formatted(afterMiB - beforeMiB, beforeMiB, afterMiB);
+      return "%d MiB before, %d MiB after".formatted(beforeMiB, afterMiB);
     }
   }
 }

@@ -1,12 +1,5 @@
 package dev.mainstay.e2e.bench.result;
 
-import dev.mainstay.e2e.bench.result.ServiceResult.Churn;
-import dev.mainstay.e2e.bench.result.ServiceResult.Growth;
-import dev.mainstay.e2e.bench.result.ServiceResult.Idle;
-import dev.mainstay.e2e.bench.result.ServiceResult.LargeCluster;
-import dev.mainstay.e2e.bench.result.ServiceResult.Series;
-import dev.mainstay.e2e.bench.result.ServiceResult.Sizes;
-import dev.mainstay.e2e.bench.result.ServiceResult.Times;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,12 +44,8 @@ public final class ServicesSection {
             .sorted(Comparator.comparing(ServiceResult::row))
             .map(
                 r ->
-                    "| %s | %s | %s | %s |\n"
-                        .formatted(
-                            r.row().what(),
-                            r.row().provider().label(),
-                            r.figures().text(),
-                            goal(r, results)))
+                    "| %s | %s | %s |\n"
+                        .formatted(r.row().what(), r.row().provider().label(), r.figures().text()))
             .collect(Collectors.joining());
     String table =
         """
@@ -64,61 +53,11 @@ public final class ServicesSection {
 
       Measured with `make bench-services` on %s.
 
-      | what | provider | result | goal |
-      |---|---|---|---|
+      | what | provider | result |
+      |---|---|---|
       %s
       """
             .formatted(HEADING, machines, rows);
     return BenchmarksPage.with(page, HEADING, table + METHOD);
-  }
-
-  private static String goal(ServiceResult result, List<ServiceResult> all) {
-    return switch (result.figures()) {
-      case Times times -> goal(result.row(), times.spread(), all);
-      case Churn churn -> verdict("none", churn.moves() + churn.apiMoves() + churn.failed() == 0);
-      case Idle idle ->
-          verdict("2 % on each node", idle.pods().stream().allMatch(pod -> pod.cpuPercent() <= 2));
-      case Growth growth -> verdict("+10 MiB", growth.afterMiB() - growth.beforeMiB() <= 10);
-      case Sizes sizes -> verdict("at most a tenth above the first", costAlike(sizes.pools()));
-      case Series series ->
-          verdict("each 5 s, no move", series.slowest() <= 5000 && series.otherMoves() == 0);
-      case LargeCluster large -> verdict("below 110 MiB", large.leader().afterMiB() < 110);
-    };
-  }
-
-  /** The tenth allows for the noise of one short measurement. */
-  private static boolean costAlike(List<Sizes.Size> pools) {
-    Sizes.Size first = pools.getFirst();
-    return pools.stream()
-        .allMatch(
-            p ->
-                p.cpuPercent() <= 1.1 * first.cpuPercent()
-                    && p.memoryMiB() <= 1.1 * first.memoryMiB());
-  }
-
-  private static String goal(ServiceRow row, Spread times, List<ServiceResult> all) {
-    return switch (row) {
-      case POWER, NO_API -> verdict("p99 450 ms", times.p99() <= 450);
-      case POWER_KUBE_VIP, POWER_METALLB -> tenTimes(times, ServiceRow.POWER, all);
-      case NO_API_KUBE_VIP, NO_API_METALLB -> tenTimes(times, ServiceRow.NO_API, all);
-      case CREATE_CLUSTER, CREATE_LOCAL -> verdict("p99 3 s", times.p99() <= 3000);
-      case OTHER_CLASS, LARGE_OTHER_CLASS, LARGE_OWN_CLASS ->
-          verdict("p99 5 s, no restart", times.p99() <= 5000);
-      default -> "";
-    };
-  }
-
-  private static String tenTimes(Spread peer, ServiceRow ours, List<ServiceResult> all) {
-    for (ServiceResult result : all) {
-      if (result.row() == ours && result.figures() instanceof Times times) {
-        return verdict(
-            "ten times Mainstay's median", peer.median() >= 10 * times.spread().median());
-      }
-    }
-    return "";
-  }
-
-  private static String verdict(String goal, boolean met) {
-    return goal + (met ? ": met" : ": **missed**");
   }
 }

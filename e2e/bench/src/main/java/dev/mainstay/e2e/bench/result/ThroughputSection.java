@@ -58,10 +58,10 @@ public final class ThroughputSection {
         seen.perSecond() == seen.wantedPerSecond()
             ? ""
             : """
-            %d were wanted; this is the highest rate tried at which half of the answers took at most %d ms, so
+            This is the highest rate tried at which half of the answers took at most %d ms, so
             that the machine had room for a roll-out.
             """
-                .formatted(seen.wantedPerSecond(), LoadedRollOut.MOST_MEDIAN_MILLIS);
+                .formatted(LoadedRollOut.MOST_MEDIAN_MILLIS);
     return """
     **Roll-out under load.** The operator replaced the six pods of HAProxy under %d new
     connections per second: %d of %d failed, longest outage %d ms; the probe was late by at most %d ms.

@@ -43,7 +43,7 @@ class BenchmarksPageTest {
     assertThat(page)
         .contains(
             """
-            | scenario | provider | profile | runs | min | median | p99 | disturbed median | disturbed p99 | failed | in flight | requests | reported median |
+            | scenario | provider | profile | runs | min | median | slowest | disturbed median | disturbed slowest | failed | in flight | requests | reported median |
             |---|---|---|---|---|---|---|---|---|---|---|---|---|
             | node-kill | HAProxyKeepalived | Balanced | 2 | 380 | 380 | 420 | 420 | 460 | 38 | 19 | 2000 | 370 |
             | node-kill | kube-vip-manifest | tuned | 1 | 8100 | 8100 | 8100 | 8140 | 8140 | 400 | 200 | 1000 |  |
@@ -116,7 +116,7 @@ class BenchmarksPageTest {
             "| new connections | 50 | 4.00 | 9.00 | 0 of 3000 | 4.15 | 9.50 | 1 of 3000"
                 + " | 0.15 | 0.50 | 0.041 | 0.46 |")
         .contains("under 350 new\nconnections per second: 2 of 30000 failed, longest outage 12 ms;")
-        .contains("1000 were wanted;")
+        .contains("This is the highest rate tried")
         .contains("4999 of 5000 watch connections")
         .contains("30 MiB before, 330 MiB with all of them, 61.5 KiB for each")
         .doesNotContain("## Failover");

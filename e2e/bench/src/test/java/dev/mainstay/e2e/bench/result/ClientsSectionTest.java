@@ -5,8 +5,6 @@ import static dev.mainstay.e2e.bench.result.Samples.HERE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
-import dev.mainstay.e2e.bench.result.ClientRow.Figures;
-import dev.mainstay.e2e.bench.result.ClientRow.Goal;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Ending;
 import dev.mainstay.e2e.clients.Gap;
@@ -14,8 +12,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientsSectionTest {
   private static final RowKey KUBE_VIP_KILL =
@@ -37,36 +33,15 @@ class ClientsSectionTest {
                 Map.of(ending, 3)));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      useHeadersInDisplayName = true,
-      delimiter = '|',
-      textBlock =
-          """
-          MEDIAN | P99   | OVER  | MISSES
-          800    | 1500  | true  | ''
-          801    | 1500  | true  | median by 0.01 s
-          900    | 2000  | true  | median by 0.1 s, p99 by 0.5 s
-          700    | 60000 | false | p99 by over 58.5 s
-          700    | 1200  | false | p99 by over 0 s
-          """)
-  void goalSaysByHowMuchItIsMissed(long median, long p99, boolean over, String misses) {
-    // Given
-    var figures = new Figures(10, new Gap(median, true), new Gap(p99, over));
-
-    // When, Then
-    assertThat(String.join(", ", new Goal(800, 1500).misses(figures))).isEqualTo(misses);
-  }
-
   @Test
-  void runsInWhichTheLeaderDiedStandApartAndGetTheElectionAdded() {
+  void runsInWhichTheLeaderDiedStandApart() {
     // When, Then
     assertThat(ClientsSection.of(TABLE))
         .containsSubsequence(
-            "| holder loses its power | watch from the host | 0.6, 1.7 (2) | over 60 (1) |  | 0.8, 1.5 | **missed**: p99 by 0.2 s |",
-            "\n|  | new connections | 0.28, 0.28 (2) | 0.28 (1) |  |  |  |",
+            "| holder loses its power | watch from the host | 0.6, 1.7 (2) | over 60 (1) |  |\n",
+            "|  | new connections | 0.28, 0.28 (2) | 0.28 (1) |  |\n",
             "the fault also ends etcd's leader",
-            "| watch from the host | 1.9 (1) |  |  | 0.8, 1.5 | met |",
+            "| watch from the host | 1.9 (1) |  |  |\n",
             "| etcd accepts writes | 1.2 (1) |",
             "| Mainstay | Balanced | 9 | 0 | 0 | 0 |",
             "| kube-vip's manifest | ARP | 0 | 3 | 0 | 0 |")

@@ -31,11 +31,11 @@ class Ipv6SectionTest {
                       Map.of())));
 
   @Test
-  void ipv6MayTakeAFifthLonger() {
+  void familiesStandSideBySide() {
     // When, Then
     assertThat(Ipv6Section.of(TABLE))
-        .contains("| watch from the host | 0.5 (1) | 0.6 (1) | not measured | met |")
-        .contains("| quiet watch | 0.5 (1) | 0.7 (1) | not measured | **missed** by 0.1 s |")
+        .contains("| watch from the host | 0.5 (1) | 0.6 (1) | not measured |\n")
+        .contains("| quiet watch | 0.5 (1) | 0.7 (1) | not measured |\n")
         .doesNotContain("planned switchover");
   }
 
@@ -52,7 +52,7 @@ class Ipv6SectionTest {
             Samples.run(14, 280, 5, null, 50).with(times));
 
     // When, Then
-    assertThat(Ipv6Section.of(table)).contains("direct writes | not measured | | 0.4 (1) | |");
+    assertThat(Ipv6Section.of(table)).contains("direct writes | not measured | | 0.4 (1) |\n");
   }
 
   @Test

@@ -31,15 +31,14 @@ class MaintenanceSectionTest {
               row(KUBE_VIP_DEFAULT, Scenario.ETCD_STOP, run("timeout", null))));
 
   @Test
-  void listsEveryRunAndJudgesByTheWorst() {
+  void listsEveryRun() {
     assertThat(MaintenanceSection.table(TABLE))
         .contains(
-            "| 0 of 1†, 0 of 1 | not measured | not measured | none: met |",
-            "| 5.4, 21.0 | not measured | not measured | 20: **missed** |",
-            "| 2, 0 | not measured | not measured | only those in flight |",
+            "| 0 of 1†, 0 of 1 | not measured | not measured |\n",
+            "| 5.4, 21.0 | not measured | not measured |\n",
+            "| 2, 0 | not measured | not measured |\n",
             "| waits without an Event | ends | not measured |",
-            "an Event says why: **missed** |",
-            "| not measured | over 3.0 | not measured | 5 |");
+            "| not measured | over 3.0 | not measured |\n");
   }
 
   @Test

@@ -42,7 +42,7 @@ class ServicesSectionTest {
   }
 
   @Test
-  void tableHasEachResultAndSaysWhetherItMeetsItsGoal() {
+  void tableHasEachResult() {
     // When
     String page = ServicesSection.into("# Benchmarks\n", RESULTS);
 
@@ -52,17 +52,17 @@ class ServicesSectionTest {
             """
             Measured with `make bench-services` on 2 cores, 8000 MiB memory, kernel 6.1.
 
-            | what | provider | result | goal |
-            |---|---|---|---|
-            | the holder loses its power, Local | Mainstay | min 300 ms, median 350 ms, p99 400 ms (3 runs) | p99 450 ms: met |
-            | the holder loses its power, Local | MetalLB 0.16.2 | 3400 ms (1 run) | ten times Mainstay's median: **missed** |
-            | the holder loses its power, Local, no API | kube-vip 1.2.1 | not within 60 s (2 runs) |  |
-            | 50 Services created and deleted under load | Mainstay | 0 moves of other addresses, 0 of the API's; 0 of 9000 requests failed | none: met |
-            | 64 addresses in use, idle, Local | Mainstay | a 1.5 %, 40 MiB; b 2.5 %, 41 MiB | 2 % on each node: **missed** |
-            | 5 000 Services of other types | Mainstay | +11 MiB, from 120 to 131 MiB | +10 MiB: **missed** |
-            | pools of three sizes with 5 Services each, idle | Mainstay | 32: 1.00 %, 40 MiB; /24: 1.20 %, 40 MiB | at most a tenth above the first: **missed** |
-            | Services created one after the other in a /24 | Mainstay | 3 Services, first answer: median 1000 ms, slowest 5001 ms; 0 moves of other addresses | each 5 s, no move: **missed** |
-            | a new pool with the default selector among 500 Nodes | Mainstay | Ready after 20 s; the leader: +9 MiB, from 100 to 109 MiB | below 110 MiB: met |
+            | what | provider | result |
+            |---|---|---|
+            | the holder loses its power, Local | Mainstay | min 300 ms, median 350 ms, slowest 400 ms (3 runs) |
+            | the holder loses its power, Local | MetalLB 0.16.2 | 3400 ms (1 run) |
+            | the holder loses its power, Local, no API | kube-vip 1.2.1 | not within 60 s (2 runs) |
+            | 50 Services created and deleted under load | Mainstay | 0 moves of other addresses, 0 of the API's; 0 of 9000 requests failed |
+            | 64 addresses in use, idle, Local | Mainstay | a 1.5 %, 40 MiB; b 2.5 %, 41 MiB |
+            | 5 000 Services of other types | Mainstay | 120 MiB before, 131 MiB after |
+            | pools of three sizes with 5 Services each, idle | Mainstay | 32: 1.00 %, 40 MiB; /24: 1.20 %, 40 MiB |
+            | Services created one after the other in a /24 | Mainstay | 3 Services, first answer: median 1000 ms, slowest 5001 ms; 0 moves of other addresses |
+            | a new pool with the default selector among 500 Nodes | Mainstay | Ready after 20 s; the leader: 100 MiB before, 109 MiB after |
 
             """);
   }
