@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        mainstay.dev/config-hash: "fb3b9c2ecf"
+        mainstay.dev/config-hash: "94fef0d73d"
       labels:
         app.kubernetes.io/managed-by: "mainstay"
         app.kubernetes.io/name: "mainstay"
