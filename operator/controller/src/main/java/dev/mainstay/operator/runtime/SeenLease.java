@@ -133,7 +133,8 @@ final class SeenLease extends LeaseLock {
       answered();
       return answer;
     } catch (KubernetesClientException e) {
-      if (e.getCode() == 0 || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+      // Without an answer, the code is -1.
+      if (e.getCode() <= 0 || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
         failures++;
       } else {
         answered();
