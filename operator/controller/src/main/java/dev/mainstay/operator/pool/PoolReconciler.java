@@ -118,6 +118,9 @@ final class PoolReconciler implements AutoCloseable {
           states.add(apply(capacity, assignments, planner, cluster));
         }
       } catch (KubernetesClientException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw e; // this replica no longer leads, so it must not report a failure
+        }
         failures.put(capacity.pool().name(), e);
       }
     }

@@ -118,7 +118,9 @@ public final class Reporter {
   /** Reports an unexpected error on the resource. The reconcile is tried again. */
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> failed(
       ControlPlaneEndpoint endpoint, Exception error) {
-    if (heartbeat.explains(error, clock.instant())
+    // An interrupt says that this replica no longer leads.
+    if (Thread.currentThread().isInterrupted()
+        || heartbeat.explains(error, clock.instant())
         || certNotAfter.explains(error, clock.instant())) {
       return ErrorStatusUpdateControl.noStatusUpdate();
     }

@@ -154,6 +154,20 @@ class ReporterTest {
   }
 
   @Test
+  void reconcileThatLostTheLeaseReportsNoFailure() {
+    // Given
+    var endpoint = snapshot(null).endpoint();
+    Thread.currentThread().interrupt();
+
+    // When
+    var told = reporter.failed(endpoint, new RuntimeException(new InterruptedException()));
+
+    // Then
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(told.getResource()).isEmpty();
+  }
+
+  @Test
   void certificateGivesOneWarningADayAndOneWhenItExpires() {
     // Given
     var memory = new Memory("uid", () -> 0);
