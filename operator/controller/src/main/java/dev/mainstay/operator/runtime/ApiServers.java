@@ -13,7 +13,6 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds an API server that works. It tries the one on this node first, then those on other nodes,
@@ -78,14 +78,34 @@ final class ApiServers {
 
   /** Returns a client of the first server that is ready. The caller closes it. */
   Optional<KubernetesClient> connect() throws InterruptedException {
-    Set<String> urls = new LinkedHashSet<>();
-    nodeAddresses.get().forEach(a -> urls.add(url(a)));
-    urls.add(base.getMasterUrl());
-    urls.removeIf(this::isExcluded);
-    for (String url : urls) {
+    return firstReady(Stream.concat(nodeUrls(), Stream.of(base.getMasterUrl())));
+  }
+
+  /** Whether {@link #connect} would now do without the Service. */
+  boolean anyNodeReady() throws InterruptedException {
+    Optional<KubernetesClient> client = firstReady(nodeUrls());
+    client.ifPresent(KubernetesClient::close);
+    return client.isPresent();
+  }
+
+  boolean isService(String server) {
+    return nodeUrls().noneMatch(server::equals);
+  }
+
+  private Stream<String> nodeUrls() {
+    return nodeAddresses.get().stream().map(this::url);
+  }
+
+  private Optional<KubernetesClient> firstReady(Stream<String> urls) throws InterruptedException {
+    for (String url : urls.distinct().filter(server -> !isExcluded(server)).toList()) {
       KubernetesClient client = client(url);
-      if (ready(client)) {
-        return Optional.of(client);
+      try {
+        if (ready(client)) {
+          return Optional.of(client);
+        }
+      } catch (InterruptedException e) {
+        client.close();
+        throw e;
       }
       client.close();
     }

@@ -135,7 +135,9 @@ public final class Main {
       }
       readiness.reached();
       String server = client.get().getMasterUrl().toString();
-      open.watch(() -> ending || servers.isExcluded(server));
+      try (var direct = new DirectServerSearch(servers, server, DirectServerSearch.FIRST_PAUSE)) {
+        open.watch(() -> ending || servers.isExcluded(server) || direct.found());
+      }
     } catch (RuntimeException e) {
       LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("API session broke off");
     } finally {

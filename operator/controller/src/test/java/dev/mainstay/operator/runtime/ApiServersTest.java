@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -11,10 +12,13 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +67,46 @@ class ApiServersTest {
             connected(
                 folder, "127.0.0.1", List.of(node), excluded == null ? Set.of() : Set.of(excluded)))
         .isEqualTo(Optional.ofNullable(connected));
+  }
+
+  @Test
+  void sessionLeavesTheServiceAsSoonAsANodeIsReady(@TempDir Path folder) throws Exception {
+    try (var cluster = new StandInCluster(folder)) {
+      // Given
+      var nodes = new AtomicReference<>(ips("::1"));
+      ApiServers servers = servers(cluster, "127.0.0.1", nodes::get, Set.of());
+      KubernetesClient client = servers.connect().orElseThrow();
+      client.close();
+      String server = client.getMasterUrl().toString();
+      try (var search = new DirectServerSearch(servers, server, Duration.ofMillis(1))) {
+        assertThat(servers.anyNodeReady()).isFalse();
+        assertThat(search.found()).isFalse();
+
+        // When
+        nodes.set(ips("127.0.0.1"));
+
+        // Then
+        await().atMost(Duration.ofSeconds(30)).until(search::found);
+      }
+    }
+  }
+
+  /** Otherwise every session would end after a few seconds. */
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, https://127.0.0.1:443/", "::1, https://[::1]:443/"})
+  void urlOfANodesClientIsNotTheService(IpAddress node, String url) {
+    var servers =
+        new ApiServers(
+            Config.empty(),
+            () -> List.of(node),
+            Set::of,
+            443,
+            Thread::startVirtualThread,
+            new KubeJson());
+
+    try (KubernetesClient client = servers.client(url)) {
+      assertThat(servers.isService(client.getMasterUrl().toString())).isFalse();
+    }
   }
 
   /** Fabric8 reads these properties in the same place as HTTPS_PROXY, ALL_PROXY and NO_PROXY. */
@@ -116,19 +160,26 @@ class ApiServersTest {
       Path folder, String service, List<IpAddress> nodes, Set<IpAddress> excluded)
       throws Exception {
     try (var cluster = new StandInCluster(folder)) {
-      Map<String, String> env = cluster.environment();
-      int port = Settings.from(env).apiPort();
-      Config base =
-          new ConfigBuilder(Config.empty())
-              .withMasterUrl("https://" + service + ":" + port)
-              .withCaCertFile(env.get("KUBERNETES_CERTS_CA_FILE"))
-              .build();
-      var servers =
-          new ApiServers(
-              base, () -> nodes, () -> excluded, port, Thread::startVirtualThread, new KubeJson());
-      Optional<KubernetesClient> client = servers.connect();
+      Optional<KubernetesClient> client =
+          servers(cluster, service, () -> nodes, excluded).connect();
       client.ifPresent(KubernetesClient::close);
       return client.map(open -> open.getMasterUrl().getHost());
     }
+  }
+
+  private static ApiServers servers(
+      StandInCluster cluster,
+      String service,
+      Supplier<List<IpAddress>> nodes,
+      Set<IpAddress> excluded) {
+    Map<String, String> env = cluster.environment();
+    int port = Settings.from(env).apiPort();
+    Config base =
+        new ConfigBuilder(Config.empty())
+            .withMasterUrl("https://" + service + ":" + port)
+            .withCaCertFile(env.get("KUBERNETES_CERTS_CA_FILE"))
+            .build();
+    return new ApiServers(
+        base, nodes, () -> excluded, port, Thread::startVirtualThread, new KubeJson());
   }
 }
