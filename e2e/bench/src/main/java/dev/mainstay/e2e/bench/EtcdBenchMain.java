@@ -6,6 +6,7 @@ import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.MemberKillTimes;
+import dev.mainstay.e2e.bench.result.Spread;
 import dev.mainstay.e2e.lab.Etcdctl;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.LabException;
@@ -75,10 +76,10 @@ public final class EtcdBenchMain {
       files.write(MemberKillTimes.of(millis));
     }
     if (!millis.isEmpty()) {
-      MemberKillTimes row = MemberKillTimes.of(millis);
+      Spread spread = Spread.of(millis);
       System.out.printf(
-          "%nmember-kill: %d runs, min %d ms, median %d ms, p99 %d ms (nearest rank)%n",
-          row.runs(), row.minMs(), row.medianMs(), row.p99Ms());
+          "%nmember-kill: %d runs, min %d ms, median %d ms, slowest %d ms%n",
+          millis.size(), spread.min(), spread.median(), spread.slowest());
     }
     List<String> alarms = soak(mainstay, Duration.ofMinutes(soakMinutes));
     System.out.printf(

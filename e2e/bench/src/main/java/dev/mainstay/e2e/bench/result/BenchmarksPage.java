@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Writes the text of {@code docs/benchmarks.md} from the measured figures. Pure. */
@@ -121,9 +120,9 @@ public final class BenchmarksPage {
                     row.runs(),
                     row.minMs(),
                     row.medianMs(),
-                    slowest(row, FaultRun::outageMs),
+                    row.slowest(FaultRun::outageMs),
                     row.disturbedMedianMs(),
-                    slowest(row, FaultRun::disturbedMs),
+                    row.slowest(FaultRun::disturbedMs),
                     row.failedRequests(),
                     row.inHandRequests(),
                     row.requests(),
@@ -135,9 +134,5 @@ public final class BenchmarksPage {
 
   private static List<FaultTableRow> rows(FaultTable table, Scenario scenario) {
     return table.rows().stream().filter(row -> row.scenario().equals(scenario.label())).toList();
-  }
-
-  private static long slowest(FaultTableRow row, ToLongFunction<FaultRun> millis) {
-    return row.samples().stream().mapToLong(millis).max().orElseThrow();
   }
 }

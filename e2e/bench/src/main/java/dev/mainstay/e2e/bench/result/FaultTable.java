@@ -76,8 +76,8 @@ public record FaultTable(List<FaultTableRow> rows) {
             "in flight",
             "min",
             "median",
-            "p99",
-            "disturbed p99",
+            "slowest",
+            "disturbed max",
             "reported median"));
     for (FaultTableRow row : rows) {
       text.append(
@@ -91,13 +91,12 @@ public record FaultTable(List<FaultTableRow> rows) {
               row.inHandRequests(),
               row.minMs() + " ms",
               row.medianMs() + " ms",
-              row.p99Ms() + " ms",
-              row.disturbedP99Ms() + " ms",
+              row.slowest(FaultRun::outageMs) + " ms",
+              row.slowest(FaultRun::disturbedMs) + " ms",
               row.reportedMedianMs() == null ? "-" : row.reportedMedianMs() + " ms"));
     }
     text.append(
-        "Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.\n"
-            + "Disturbed: from the first failed attempt to the first good one after the last failure.\n");
+        "Disturbed: from the first failed attempt to the first good one after the last failure.\n");
     return text.append(reports()).append(lateness()).toString();
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,5 +107,9 @@ public record FaultTableRow(
   /** Returns in how many runs the probe was late. */
   public long late() {
     return samples.stream().filter(FaultRun::late).count();
+  }
+
+  long slowest(Function<FaultRun, Long> millis) {
+    return Spread.of(samples.stream().map(millis).toList()).slowest();
   }
 }

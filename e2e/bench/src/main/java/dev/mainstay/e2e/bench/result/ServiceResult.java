@@ -3,7 +3,6 @@ package dev.mainstay.e2e.bench.result;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -41,10 +40,7 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
       }
       return "min %s, median %s, slowest %s (%d runs)"
           .formatted(
-              text(spread.min()),
-              text(spread.median()),
-              text(Collections.max(millis)),
-              millis.size());
+              text(spread.min()), text(spread.median()), text(spread.slowest()), millis.size());
     }
 
     private String text(long time) {
@@ -112,12 +108,9 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
   public record Series(List<Long> firstAnswerMillis, long otherMoves) implements Figures {
     @Override
     public String text() {
+      Spread spread = Spread.of(firstAnswerMillis);
       return "%d Services, first answer: median %d ms, slowest %d ms; %d moves of other addresses"
-          .formatted(
-              firstAnswerMillis.size(),
-              Spread.of(firstAnswerMillis).median(),
-              Collections.max(firstAnswerMillis),
-              otherMoves);
+          .formatted(firstAnswerMillis.size(), spread.median(), spread.slowest(), otherMoves);
     }
   }
 

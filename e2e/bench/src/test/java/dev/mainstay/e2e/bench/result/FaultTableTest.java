@@ -60,11 +60,10 @@ class FaultTableTest {
     assertThat(text)
         .isEqualTo(
             """
-            provider          profile       scenario          runs  requests  failed in flight       min    median       p99 disturbed p99  reported median
+            provider          profile       scenario          runs  requests  failed in flight       min    median   slowest disturbed max  reported median
             HAProxyKeepalived Balanced      node-kill            2      2000      38        19    380 ms    380 ms    420 ms        460 ms  370 ms
             HAProxyKeepalived Balanced      rollout              1      1000       0         0      0 ms      0 ms      0 ms         40 ms  -
             kube-vip-manifest tuned         node-kill            1      1000     400       200   8100 ms   8100 ms   8100 ms       8140 ms  -
-            Percentiles are nearest-rank: with fewer than 100 runs the p99 is the maximum.
             Disturbed: from the first failed attempt to the first good one after the last failure.
             HAProxyKeepalived Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe; 420 ms was not reported.
             In 1 run the probe was late by more than 50 ms. Where a move is timed, such a run is kept only after 3 attempts.
