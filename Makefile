@@ -76,10 +76,10 @@ bench-throughput: ## what HAProxy in the path costs, and what it carries; about 
 bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soak; about 35 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.EtcdBenchMain $(ARGS)
 
-bench-backup: ## 30 proven backups and a restore of all three members, with 100 MB and with 1 GB; about 25 minutes (ARGS=5 for fewer backups)
+bench-backup: ## proven backups, and restores of all three members, with 100 MB and with 1 GB; over 25 minutes (ARGS=5 for fewer backups)
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
-bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; about 45 minutes, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
+bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; over an hour, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
 	@bash $(LAB)/prepare.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
-/** Measures backups and a restore with databases of 100 MB and 1 GB. */
+/** Measures backups and restores with databases of 100 MB and 1 GB. */
 public final class BackupBenchMain {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
@@ -79,7 +80,7 @@ public final class BackupBenchMain {
     List<BackupSection.Row> rows = new ArrayList<>();
     for (int megabytes : List.of(100, 1000)) {
       fill(megabytes);
-      rows.add(measure(megabytes == 100 ? backups : 3));
+      rows.add(megabytes == 100 ? measure(backups, 5) : measure(3, 1));
       Files.writeString(page, BackupSection.into(Files.readString(page), rows, Machine.now()));
       System.out.println(BackupSection.into("", rows, Machine.now()));
     }
@@ -113,7 +114,7 @@ public final class BackupBenchMain {
         .at("/0/Status");
   }
 
-  private BackupSection.Row measure(int count) {
+  private BackupSection.Row measure(int count, int restores) {
     LabNode any = cluster.nodes().getFirst();
     long term = member(any).path("raftTerm").asLong();
     List<Backup> backups = new ArrayList<>();
@@ -127,6 +128,15 @@ public final class BackupBenchMain {
     }
     long elections = member(any).path("raftTerm").asLong() - term;
     long memory = memoryMiB();
+    return new BackupSection.Row(
+        backups,
+        memory,
+        failed,
+        elections,
+        Stream.generate(this::restore).limit(restores).toList());
+  }
+
+  private BackupSection.Restore restore() {
     LabNode node = cluster.node(Objects.requireNonNull(guide.status().last()).node());
     guide.destroyAllData();
     long start = System.nanoTime();
@@ -151,7 +161,7 @@ public final class BackupBenchMain {
     Duration voters = Duration.ofNanos(System.nanoTime() - start);
     var _ = guide.takeNow(); // the status is current again when a leader has answered this
     mainstay.awaitSettled(3, 1, LIMIT);
-    return new BackupSection.Row(backups, memory, failed, elections, api, voters);
+    return new BackupSection.Restore(api.toMillis(), voters.toMillis());
   }
 
   private long memoryMiB() {

@@ -21,7 +21,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,7 @@ public final class IdleMain {
   private final IdleOptions options;
   private final BenchFiles files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
   private final KubeadmCluster cluster;
+  private final Map<String, List<IdleRow>> measured = new HashMap<>();
   private IdleTable table;
 
   private IdleMain(IdleOptions options) {
@@ -71,24 +74,28 @@ public final class IdleMain {
 
   private void run() {
     for (MeasuredSystem system : options.systems()) {
-      System.out.println(system.label() + ": " + system.configuration());
-      Installation installation = system.in(cluster);
-      installation.install();
-      if (installation instanceof MainstayInstallation mainstay) {
-        measure(IdleSection.BOTH_RESOURCES, installation);
-        // The competitors do not watch etcd.
-        cluster.kubectl("delete", "etcdtopologies", "main").orThrow("delete etcdtopologies main");
-        measure(system.provider(), installation);
-        addEndpoint(mainstay);
-        measure(IdleSection.TWO_ENDPOINTS, installation);
-        removeEndpoint();
-      } else {
-        measure(system.provider(), installation);
+      for (int run = 1; run <= options.runs(); run++) {
+        System.out.printf("%s, run %d: %s%n", system.label(), run, system.configuration());
+        installAndMeasure(system, run == 1);
       }
-      installation.remove();
     }
     files.writePage(Checkout.root().resolve("docs/benchmarks.md"));
     System.out.printf("%n%s%nFiles: %s%n", IdleSection.of(table), files.folder());
+  }
+
+  private void installAndMeasure(MeasuredSystem system, boolean withVariants) {
+    Installation installation = system.in(cluster);
+    installation.install();
+    measure(system.competitor() ? system.provider() : IdleSection.BOTH_RESOURCES, installation);
+    if (withVariants && installation instanceof MainstayInstallation mainstay) {
+      // The competitors do not watch etcd.
+      cluster.kubectl("delete", "etcdtopologies", "main").orThrow("delete etcdtopologies main");
+      measure(system.provider(), installation);
+      addEndpoint(mainstay);
+      measure(IdleSection.TWO_ENDPOINTS, installation);
+      removeEndpoint();
+    }
+    installation.remove();
   }
 
   private void measure(String provider, Installation installation) {
@@ -107,7 +114,7 @@ public final class IdleMain {
             options.settle().toSeconds(),
             options.measure().toSeconds(),
             Machine.now());
-    List<IdleRow> rows = new ArrayList<>();
+    List<IdleRow> rows = measured.computeIfAbsent(provider, _ -> new ArrayList<>());
     for (int i = 0; i < nodes.size(); i++) {
       LabNode node = nodes.get(i);
       String role = node.equals(holder) ? IdleRow.HOLDER : IdleRow.BACKUP;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param settle time between the installation of a system and its measurement
  * @param systems at least one, in the order of measuring
  */
-record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> systems) {
+record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> systems, int runs) {
   /** The profile and the timing do not matter at rest, so one of each provider is enough. */
   private static final List<MeasuredSystem> ALL =
       List.of(
@@ -22,9 +22,10 @@ record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> syste
 
   static final String USAGE =
       """
-      IdleMain [--settle SECONDS] [--measure SECONDS] [--systems SYSTEM,...]
+      IdleMain [--settle SECONDS] [--measure SECONDS] [--runs N] [--systems SYSTEM,...]
         --settle  time between the installation and the measurement, 30 to 9999, by default 300
         --measure length of the measurement, 30 to 9999, by default 300
+        --runs    how often each system is installed and measured, 1 to 99, by default 1
         --systems measure only these; e2e/target/bench/idle.json keeps the others. There are
                   %s.
       """
@@ -43,18 +44,22 @@ record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> syste
     Duration settle = Duration.ofMinutes(5);
     Duration measure = Duration.ofMinutes(5);
     List<MeasuredSystem> systems = ALL;
+    int runs = 1;
     for (int i = 0; i < args.size(); i++) {
       String option = args.get(i);
       switch (option) {
         case "--settle" -> settle = seconds(option, BenchOptions.value(args, ++i, "300"));
         case "--measure" -> measure = seconds(option, BenchOptions.value(args, ++i, "300"));
+        case "--runs" -> runs = runs(BenchOptions.value(args, ++i, "5"));
         case "--systems" -> systems = systems(BenchOptions.value(args, ++i, "mainstay-balanced"));
         default ->
             throw new IllegalArgumentException(
-                "Unknown option " + option + ". There are --settle, --measure and --systems.");
+                "Unknown option "
+                    + option
+                    + ". There are --settle, --measure, --runs and --systems.");
       }
     }
-    return new IdleOptions(settle, measure, systems);
+    return new IdleOptions(settle, measure, systems, runs);
   }
 
   /**
@@ -66,6 +71,14 @@ record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> syste
           "%s: \"%s\" is not a number from 30 to 9999, for example 300.".formatted(option, text));
     }
     return Duration.ofSeconds(Integer.parseInt(text));
+  }
+
+  private static int runs(String text) {
+    if (!text.matches("[1-9][0-9]?")) {
+      throw new IllegalArgumentException(
+          "--runs: \"%s\" is not a number from 1 to 99.".formatted(text));
+    }
+    return Integer.parseInt(text);
   }
 
   private static List<MeasuredSystem> systems(String text) {

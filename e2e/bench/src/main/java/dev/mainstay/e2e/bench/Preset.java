@@ -76,7 +76,8 @@ enum Preset {
     if (!key.scenario().withClients() || !MeasuredSystem.WITH_CLIENTS.contains(key.system())) {
       return 0;
     }
-    return key.system().competitor() ? 3 : 10;
+    // Every third run also ends etcd's leader, so seven runs leave five in which it lives.
+    return key.system().competitor() ? 7 : 10;
   }
 
   private static int maintenance(RowKey key) {
@@ -86,9 +87,10 @@ enum Preset {
       return 0;
     }
     // A competitor has nothing that could hold a drain back, so one run shows it.
-    boolean onlyAsksWhetherItWaits =
-        scenario == Scenario.THREE_DRAINS || scenario == Scenario.UNSAFE_DRAIN;
-    return key.system().competitor() && onlyAsksWhetherItWaits ? 1 : 3;
+    if (scenario == Scenario.THREE_DRAINS || scenario == Scenario.UNSAFE_DRAIN) {
+      return key.system().competitor() ? 1 : 3;
+    }
+    return 5;
   }
 
   private static int quick(Scenario scenario) {

@@ -67,26 +67,26 @@ class BenchOptionsTest {
   }
 
   @Test
-  void clientsPresetHasTenRunsForMainstayAndThreeForCompetitors() {
+  void clientsPresetHasTenRunsForMainstayAndSevenForCompetitors() {
     // When, Then
     assertThat(shown(parse("--preset clients", null, null)))
         .isEqualTo(
             "node-kill=10 switchover=10 other-node-kill=10 etcd-stop=10"
-                + " kube-vip-default/node-kill=3 kube-vip-default/other-node-kill=3"
-                + " kube-vip-default/etcd-stop=3 kubeadm-document/node-kill=3"
-                + " kubeadm-document/other-node-kill=3 kubeadm-document/etcd-stop=3"
+                + " kube-vip-default/node-kill=7 kube-vip-default/other-node-kill=7"
+                + " kube-vip-default/etcd-stop=7 kubeadm-document/node-kill=7"
+                + " kubeadm-document/other-node-kill=7 kubeadm-document/etcd-stop=7"
                 + " mainstay-dual-stack/node-kill=5 mainstay-dual-stack/switchover=5"
                 + " mainstay-ipv6/node-kill=5 mainstay-ipv6/switchover=5");
   }
 
   @Test
-  void maintenancePresetTakesEachOfThreeNodesOnce() {
+  void maintenancePresetHasFiveRunsOfEachFigure() {
     // When, Then
     assertThat(shown(parse("--preset maintenance --runs kubeadm-document=0", null, null)))
         .isEqualTo(
-            "etcd-stop=3 reboot=3 drained-restart=3 three-drains=3 unsafe-drain=3"
-                + " kube-vip-default/etcd-stop=3 kube-vip-default/reboot=3"
-                + " kube-vip-default/drained-restart=3 kube-vip-default/three-drains=1"
+            "etcd-stop=5 reboot=5 drained-restart=5 three-drains=3 unsafe-drain=3"
+                + " kube-vip-default/etcd-stop=5 kube-vip-default/reboot=5"
+                + " kube-vip-default/drained-restart=5 kube-vip-default/three-drains=1"
                 + " kube-vip-default/unsafe-drain=1");
   }
 

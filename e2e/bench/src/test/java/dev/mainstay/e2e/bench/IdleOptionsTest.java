@@ -26,18 +26,21 @@ class IdleOptionsTest {
                 List.of(
                     MeasuredSystem.MAINSTAY_BALANCED,
                     MeasuredSystem.KUBE_VIP_DEFAULT,
-                    MeasuredSystem.KUBEADM_DOCUMENT)));
+                    MeasuredSystem.KUBEADM_DOCUMENT),
+                1));
   }
 
   @Test
   void readsTimesAndSystems() {
     // When, Then
-    assertThat(parse("--settle 30 --measure 60 --systems kubeadm-document,mainstay-balanced"))
+    assertThat(
+            parse("--settle 30 --measure 60 --runs 5 --systems kubeadm-document,mainstay-balanced"))
         .isEqualTo(
             new IdleOptions(
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(60),
-                List.of(MeasuredSystem.MAINSTAY_BALANCED, MeasuredSystem.KUBEADM_DOCUMENT)));
+                List.of(MeasuredSystem.MAINSTAY_BALANCED, MeasuredSystem.KUBEADM_DOCUMENT),
+                5));
   }
 
   @ParameterizedTest
@@ -50,6 +53,7 @@ class IdleOptionsTest {
           --fast                  | Unknown option --fast
           --settle                | --settle needs a value
           --settle 29             | --settle: "29" is not a number from 30 to 9999
+          --runs 0                | --runs: "0" is not a number from 1 to 99
           --measure 5m            | --measure: "5m" is not a number from 30 to 9999
           --systems mainstay-fast | --systems: there is no "mainstay-fast". There are mainstay-balanced, kube-vip-default, kubeadm-document.
           """)

@@ -1,10 +1,9 @@
 package dev.mainstay.e2e.bench.result;
 
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /** The section about backups in {@code docs/benchmarks.md}. Pure. */
 public final class BackupSection {
@@ -18,8 +17,10 @@ public final class BackupSection {
       long memoryMiB,
       String failedWrites,
       long elections,
-      Duration apiBack,
-      Duration votersBack) {}
+      List<Restore> restores) {}
+
+  /** The times from the first command of a restore. */
+  public record Restore(long apiMillis, long votersMillis) {}
 
   /** Returns the page with this section in place of the former one. */
   public static String into(String page, List<Row> rows, Machine machine) {
@@ -30,39 +31,40 @@ public final class BackupSection {
 
             Measured with `make bench-backup` on %s.
 
-            | database | backups | save | restore | compare | memory | failed writes | changes of the leader | API back | three voters |
-            |---|---|---|---|---|---|---|---|---|---|
+            | database | backups | save | restore | compare | memory | failed writes | changes of the leader | API back | three voters | restores |
+            |---|---|---|---|---|---|---|---|---|---|---|
             """
                 .formatted(HEADING, machine.text()));
     for (Row row : rows) {
       text.append(
-          "| %d MB | %d | %s | %s | %s | %d MiB | %s | %d | %d s | %d s |\n"
+          "| %d MB | %d | %s | %s | %s | %d MiB | %s | %d | %s | %s | %d |\n"
               .formatted(
                   row.backups().getLast().bytes() / 1_000_000,
                   row.backups().size(),
-                  median(row, Backup::saveMillis),
-                  median(row, Backup::restoreMillis),
-                  median(row, Backup::proveMillis),
+                  median(row.backups(), Backup::saveMillis),
+                  median(row.backups(), Backup::restoreMillis),
+                  median(row.backups(), Backup::proveMillis),
                   row.memoryMiB(),
                   row.failedWrites(),
                   row.elections(),
-                  row.apiBack().toSeconds(),
-                  row.votersBack().toSeconds()));
+                  median(row.restores(), Restore::apiMillis),
+                  median(row.restores(), Restore::votersMillis),
+                  row.restores().size()));
     }
     text.append(
         """
 
         The database is filled with values of 10 kB. The times of a backup are medians of what the resource reports, while a
         client writes ten times a second with a timeout of 5 s. Memory is the peak of the pod's processes without the page
-        cache, read five times a second in one more backup. Then all three data folders are emptied, once. The last two
-        columns count from the first command of [the restore](backup.md#restore): until the virtual IP lists the Nodes, and
-        until the last `rejoin` has ended.
+        cache, read five times a second in one more backup. Before each [restore](backup.md#restore), all three data folders
+        are emptied. **API back** and **three voters** are medians, and count from its first command: until the virtual IP
+        lists the Nodes, and until the last `rejoin` has ended.
         """);
     return BenchmarksPage.with(page, HEADING, text.toString());
   }
 
-  private static String median(Row row, ToLongFunction<Backup> millis) {
-    long[] sorted = row.backups().stream().mapToLong(millis).sorted().toArray();
-    return String.format(Locale.ROOT, "%.1f s", sorted[(sorted.length - 1) / 2] / 1000.0);
+  private static <T> String median(List<T> runs, Function<T, Long> millis) {
+    long median = Spread.of(runs.stream().map(millis).toList()).median();
+    return String.format(Locale.ROOT, "%.1f s", median / 1000.0);
   }
 }

@@ -36,10 +36,11 @@ public final class IdleSection {
         + taken(table)
         + """
 
-        The node with the virtual IP, and the average of the other nodes as "backup":
+        The node with the virtual IP, and the average of the standby nodes. Each run is a new installation, and each figure
+        the mean of the runs. Memory is the sum of the working sets of the provider's containers.
 
-        | provider | all its containers | kube-apiserver | etcd | kubelet | provider / kube-apiserver | all its containers, backup |
-        |---|---|---|---|---|---|---|
+        | provider | all its containers | kube-apiserver | etcd | kubelet | provider / kube-apiserver | all its containers, standby | memory | memory, standby | runs |
+        |---|---|---|---|---|---|---|---|---|---|
         """
         + String.join("", table.providers().stream().map(p -> line(p, table.only(p))).toList())
         + containers(table.only(ONE_ENDPOINT))
@@ -79,7 +80,7 @@ public final class IdleSection {
   private static String line(String provider, IdleTable table) {
     double own = table.cpu(HOLDER, IdleRow::own);
     double apiServer = table.cpu(HOLDER, named(API_SERVER));
-    return "| %s | %s | %s | %s | %s | %s | %s |\n"
+    return "| %s | %s | %s | %s | %s | %s | %s | %d MiB | %d MiB | %d |\n"
         .formatted(
             provider,
             number(own),
@@ -87,7 +88,10 @@ public final class IdleSection {
             number(table.cpu(HOLDER, named(ETCD))),
             number(table.cpu(HOLDER, named(KUBELET))),
             number(own / apiServer),
-            number(table.cpu(BACKUP, IdleRow::own)));
+            number(table.cpu(BACKUP, IdleRow::own)),
+            table.memoryMiB(HOLDER),
+            table.memoryMiB(BACKUP),
+            table.runs());
   }
 
   private static String containers(IdleTable mainstay) {
@@ -100,7 +104,7 @@ public final class IdleSection {
 
             The containers of Mainstay. The working set is the largest of the three nodes:
 
-            | container | node with the virtual IP | backup | working set |
+            | container | node with the virtual IP | standby | working set |
             |---|---|---|---|
             """);
     for (String name :

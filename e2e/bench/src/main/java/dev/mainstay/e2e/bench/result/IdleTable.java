@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.result;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** What every provider used while nothing happened, sorted by provider. Mainstay comes first. */
@@ -32,11 +33,31 @@ public record IdleTable(List<IdleRow> rows) {
 
   /**
    * Adds up the CPU usage of the selected containers for each node with this role, and returns the
-   * average of these nodes.
+   * average of these nodes in all runs.
    */
   double cpu(String role, Predicate<IdleRow> selected) {
-    List<IdleRow> there = rows.stream().filter(row -> row.role().equals(role)).toList();
-    long nodes = there.stream().map(IdleRow::node).distinct().count();
-    return there.stream().filter(selected).mapToDouble(IdleRow::cpuPercent).sum() / nodes;
+    return mean(role, selected, IdleRow::cpuPercent);
+  }
+
+  /** Does the same for the working sets of the provider's containers. */
+  long memoryMiB(String role) {
+    return Math.round(mean(role, IdleRow::own, IdleRow::workingSetMiB));
+  }
+
+  long runs() {
+    return samples(IdleRow.HOLDER);
+  }
+
+  private double mean(String role, Predicate<IdleRow> selected, ToDoubleFunction<IdleRow> value) {
+    return withRole(role).filter(selected).mapToDouble(value).sum() / samples(role);
+  }
+
+  /** Each run gives each node one row for its kubelet. */
+  private long samples(String role) {
+    return withRole(role).filter(row -> row.container().equals(IdleRow.KUBELET)).count();
+  }
+
+  private Stream<IdleRow> withRole(String role) {
+    return rows.stream().filter(row -> row.role().equals(role));
   }
 }

@@ -9,12 +9,12 @@ import java.util.Locale;
 /** The rows of the benchmark of Services, in the order of its table. */
 public enum ServiceRow {
   POWER(MAINSTAY, 10, "the holder loses its power, Local"),
-  POWER_KUBE_VIP(KUBE_VIP, 3, "the holder loses its power, Local"),
-  POWER_METALLB(METALLB, 3, "the holder loses its power, Local"),
+  POWER_KUBE_VIP(KUBE_VIP, 5, "the holder loses its power, Local"),
+  POWER_METALLB(METALLB, 5, "the holder loses its power, Local"),
   NO_API(MAINSTAY, 5, "the holder loses its power, Local, no API"),
   NO_API_KUBE_VIP(KUBE_VIP, 1, "the holder loses its power, Local, no API"),
   NO_API_METALLB(METALLB, 3, "the holder loses its power, Local, no API"),
-  POWER_CLUSTER(MAINSTAY, 1, "the holder loses its power, Cluster, until no connection fails"),
+  POWER_CLUSTER(MAINSTAY, 5, "the holder loses its power, Cluster, until no connection fails"),
   CREATE_CLUSTER(MAINSTAY, 10, "from creating a Service to its first answer, Cluster"),
   CREATE_LOCAL(MAINSTAY, 10, "from creating a Service to its first answer, Local"),
   CHURN(MAINSTAY, 1, "50 Services created and deleted under load"),

@@ -61,9 +61,9 @@ class IdleSectionTest {
         .contains(
             """
             |---|---|---|---|---|---|---|
-            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 |
-            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 |
-            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 |
+            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 | 144 MiB | 141 MiB | 1 |
+            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 | 72 MiB | 71 MiB | 1 |
+            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 | 72 MiB | 71 MiB | 1 |
             """);
   }
 
@@ -73,13 +73,26 @@ class IdleSectionTest {
     assertThat(IdleSection.of(TABLE))
         .endsWith(
             """
-            | container | node with the virtual IP | backup | working set |
+            | container | node with the virtual IP | standby | working set |
             |---|---|---|---|
             | mainstay-main-vip/agent | 0.25 | 0.20 | 72 MiB |
             | mainstay-operator/operator | 1.00 | 0.80 | 72 MiB |
 
             A second `ControlPlaneEndpoint` adds 0.50 % on the node that has both virtual IPs, and 0.10 % on each other node.
             """);
+  }
+
+  @Test
+  void severalRunsGiveTheirMean() {
+    // Given
+    List<IdleRow> runs =
+        Stream.of(row("agent", 1, 2), row("agent", 2, 5))
+            .flatMap(run -> provider(MAINSTAY, run).stream())
+            .toList();
+
+    // When, Then
+    assertThat(IdleSection.of(new IdleTable(runs)))
+        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 72 MiB | 71 MiB | 2 |");
   }
 
   @Test
