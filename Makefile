@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos verify demo bench bench-clients bench-maintenance bench-failover bench-throughput bench-etcd bench-backup bench-services bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos verify demo bench bench-clients bench-maintenance bench-failover bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -81,6 +81,9 @@ bench-backup: ## proven backups, and restores of all three members, with 100 MB 
 
 bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; over an hour, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
 	@bash $(LAB)/prepare.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)
+
+bench-leases: ## how long a Deployment waits for a dead node's scheduler or controller manager
+	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.LeasesBenchMain
 
 bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)

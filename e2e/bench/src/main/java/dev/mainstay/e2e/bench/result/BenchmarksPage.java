@@ -54,7 +54,8 @@ public final class BenchmarksPage {
                 idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle),
                 section(before, BackupSection.HEADING),
                 section(before, REPAIRS),
-                section(before, ServicesSection.HEADING))
+                section(before, ServicesSection.HEADING),
+                section(before, LeasesSection.HEADING))
             .filter(section -> !section.isEmpty())
             .toList();
     return HEAD
