@@ -9,6 +9,7 @@ import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +42,7 @@ class HostileClientsE2E {
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */
   private static OutageReport attacked(int port, List<String> effects) {
     try (Scene scene = Scene.begin()) {
+      awaitLivenessProbes(scene);
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);
       long moves = Failovers.total(scene.mainstay().endpoint());
@@ -62,6 +64,19 @@ class HostileClientsE2E {
       expectSame(effects, "moves", moves, Failovers.total(scene.mainstay().endpoint()));
       return seen;
     }
+  }
+
+  /** The kubelet does not probe an agent in its first minute. */
+  private static void awaitLivenessProbes(Scene scene) {
+    var pod = new Pods(scene.cluster(), "vip", scene.holder());
+    String agent = "[?(@.name==\"agent\")]";
+    Instant started =
+        Instant.parse(
+            pod.get("{.items[0].status.containerStatuses" + agent + ".state.running.startedAt}"));
+    long delay =
+        Long.parseLong(
+            pod.get("{.items[0].spec.containers" + agent + ".livenessProbe.initialDelaySeconds}"));
+    Waiting.sleep(Duration.between(Instant.now(), started.plusSeconds(delay)));
   }
 
   private static void expectSame(List<String> effects, String what, Object before, Object after) {
