@@ -41,9 +41,19 @@ class DrainLoopTest {
       loop.start(Map.of("MAINSTAY_MAINTENANCE", "true"));
       awaitGuards(loop);
 
-      // When
+      // When the drain begins while the resource cannot be read
+      stall(loop, "Heal");
       cordon(loop, true);
       loop.objects().delete(PODS, "mainstay-drain-detector-cp-2");
+      stall(loop, "Mend");
+
+      // Then it is held
+      assertThat(loop.names(PODS)).contains(GUARD);
+      assertThat(loop.names(BUDGETS)).isNotEmpty();
+      assertThat(guard(loop).has("permit")).isFalse();
+
+      // When it can be read again
+      new User(loop).patch(TOPOLOGIES, "main", "{'spec': {'actions': null}}");
       loop.skip(Duration.ofSeconds(2), () -> assertThat(loop.etcd().leader).isEqualTo(1));
 
       // Then
@@ -64,6 +74,16 @@ class DrainLoopTest {
       loop.eventually(() -> assertThat(loop.names(BUDGETS)).isEmpty());
       loop.eventually(() -> assertThat(guard(loop).isMissingNode()).isTrue());
     }
+  }
+
+  /** Returns when a reconcile has met the unknown mode. */
+  private static void stall(OperatorLoop loop, String mode) {
+    new User(loop)
+        .patch(TOPOLOGIES, "main", "{'spec': {'actions': {'mode': '%s'}}}".formatted(mode));
+    loop.eventually(
+        () ->
+            assertThat(loop.versions(TOPOLOGIES, "main").getLast().path("status").toString())
+                .contains("spec.actions.mode is \\\"" + mode));
   }
 
   private static void cordon(OperatorLoop loop, boolean on) {

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.operator.etcd.backup.BackupSamples;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +24,10 @@ class UnreadableLoopTest {
     try (var loop = new OperatorLoop(folder)) {
       // Given
       var user = new User(loop);
+      JsonNode backups =
+          new KubernetesSerialization()
+              .convertValue(BackupSamples.status("cp-1", Instant.EPOCH), JsonNode.class);
+      loop.objects().patch(TOPOLOGIES, "main", "{\"status\": {\"backup\": %s}}".formatted(backups));
       user.patch(TOPOLOGIES, "main", "{'spec': {'actions': {'mode': 'Heal'}}}");
       user.patch(ENDPOINTS, "main", "{'status': {'nodes': [{'name': 'cp-1', 'role': 'Later'}]}}");
 
@@ -30,6 +37,8 @@ class UnreadableLoopTest {
       // Then
       loop.awaitCondition(TOPOLOGIES, "Stalled", STALLED);
       user.awaitServed();
+      assertThat(loop.versions(TOPOLOGIES, "main").getLast().at("/status/backup"))
+          .hasToString(backups.toString());
 
       // When the two change places
       user.edit("'failover': {'profile': 'Instant'}, 'loadBalancer': {'maxConnections': 4321}");

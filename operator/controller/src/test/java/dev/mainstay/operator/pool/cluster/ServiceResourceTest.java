@@ -130,6 +130,22 @@ class ServiceResourceTest {
   }
 
   @Test
+  void portsThatWereNotReadCannotTakeThoseOfANeighbour() {
+    // Given a Service that has its lease, but not yet its status
+    var sim = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").settle();
+    sim.service("neighbour", "ports=6000 key=a").service("web", "key=a").settle();
+    sim.services.get("web").setStatus(null);
+
+    // When
+    sim.service("web", "key=a " + ports(6000)).services.replaceAll((_, whole) -> watched(whole));
+    sim.settle();
+
+    // Then
+    assertThat(sim.outcome("web")).isEqualTo("InvalidRequest");
+    assertThat(sim.outcome("neighbour")).isEqualTo("Assigned 192.0.2.200");
+  }
+
+  @Test
   void portsOfAPoolFitIntoItsConfigMap() {
     // Given
     var sim = new SimulatedPools().pool("lan", "addresses: [192.0.2.200-192.0.2.231]").settle();
