@@ -67,10 +67,13 @@ final class Reconcilers implements AutoCloseable {
                     .withCacheSyncTimeout(Duration.ofSeconds(10))
                     // The default handler would end the process, and with it the probes and pages.
                     .withInformerStoppedHandler(
-                        (informer, error) ->
+                        (informer, error) -> {
+                          if (error != null) {
                             LOG.atWarn()
-                                .addKeyValue("error", error == null ? "" : RootCause.of(error))
-                                .log("informer stopped")));
+                                .addKeyValue("error", RootCause.of(error))
+                                .log("informer stopped");
+                          }
+                        }));
     operator.register(new ControlPlaneEndpointReconciler(endpoint));
     operator.register(etcd);
     // The Secret must exist before the pods that mount it. Otherwise the kubelet tries again only
