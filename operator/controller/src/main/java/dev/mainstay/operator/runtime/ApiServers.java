@@ -7,9 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -169,24 +167,7 @@ final class ApiServers {
         .withConfig(config)
         .withKubernetesSerialization(json)
         .withTaskExecutor(threads)
-        .withHttpClientFactory(new ClientThreads(threads))
+        .withHttpClientFactory(new ApiClientFactory(threads))
         .build();
-  }
-
-  /**
-   * Lets the Kubernetes client use the virtual threads of the process. Its own pools would keep a
-   * platform thread with its stack for each watch and each open request.
-   */
-  private static final class ClientThreads extends JdkHttpClientFactory {
-    private final Executor threads;
-
-    ClientThreads(Executor threads) {
-      this.threads = threads;
-    }
-
-    @Override
-    protected HttpClient.Builder createNewHttpClientBuilder() {
-      return HttpClient.newBuilder().executor(threads).proxy(HttpClient.Builder.NO_PROXY);
-    }
   }
 }

@@ -143,6 +143,7 @@ public final class Main {
     } finally {
       session = null;
       probes.knownPools.stop();
+      client.get().close();
     }
   }
 

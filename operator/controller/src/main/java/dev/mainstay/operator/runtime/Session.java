@@ -64,7 +64,6 @@ final class Session implements AutoCloseable {
   public void close() {
     leadership.close();
     inventory.close();
-    client.close();
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session closed");
   }
 

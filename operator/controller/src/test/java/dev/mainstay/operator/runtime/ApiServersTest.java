@@ -91,6 +91,23 @@ class ApiServersTest {
     }
   }
 
+  /** While the API is down, a replica tries several new clients a second. */
+  @Test
+  void closedClientEndsWithoutTheGarbageCollector(@TempDir Path folder) throws Exception {
+    try (var cluster = new StandInCluster(folder)) {
+      // Given
+      KubernetesClient client =
+          servers(cluster, "127.0.0.1", List::of, Set.of()).connect().orElseThrow();
+      var jdk = (HttpClient) assertThat(client.getHttpClient()).extracting("httpClient").actual();
+
+      // When
+      client.close();
+
+      // Then
+      assertThat(jdk.awaitTermination(Duration.ofSeconds(30))).isTrue();
+    }
+  }
+
   /** Otherwise every session would end after a few seconds. */
   @ParameterizedTest
   @CsvSource({"127.0.0.1, https://127.0.0.1:443/", "::1, https://[::1]:443/"})
