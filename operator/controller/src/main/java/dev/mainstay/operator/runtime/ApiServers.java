@@ -167,7 +167,7 @@ final class ApiServers {
         .withConfig(config)
         .withKubernetesSerialization(json)
         .withTaskExecutor(threads)
-        .withHttpClientFactory(new ApiClientFactory(threads))
+        .withHttpClientFactory(new ApiClientFactory(threads, config))
         .build();
   }
 }

@@ -41,6 +41,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context
         .getLogger("io.javaoperatorsdk.operator.api.reconciler.PrimaryUpdateAndCacheUtils")
         .setLevel(Level.ERROR);
+    // This one prints a stack trace when the API server has dropped a watch, which then reconnects.
+    context
+        .getLogger("io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl")
+        .setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }

@@ -108,6 +108,19 @@ class ApiServersTest {
     }
   }
 
+  @Test
+  void clientPrefersChaCha20AndStillOffersAes(@TempDir Path folder) throws Exception {
+    try (var cluster = new StandInCluster(folder);
+        var client = servers(cluster, "127.0.0.1", List::of, Set.of()).connect().orElseThrow()) {
+      var jdk = (HttpClient) assertThat(client.getHttpClient()).extracting("httpClient").actual();
+
+      assertThat(jdk.sslParameters().getCipherSuites())
+          .startsWith("TLS_CHACHA20_POLY1305_SHA256")
+          .contains("TLS_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+      assertThat(jdk.sslParameters().getProtocols()).containsExactly("TLSv1.3", "TLSv1.2");
+    }
+  }
+
   /** Otherwise every session would end after a few seconds. */
   @ParameterizedTest
   @CsvSource({"127.0.0.1, https://127.0.0.1:443/", "::1, https://[::1]:443/"})
