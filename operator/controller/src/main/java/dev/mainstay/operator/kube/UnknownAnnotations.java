@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  */
 public final class UnknownAnnotations {
   private static final String PREFIX = "mainstay.dev/";
+  private static final int EVENTS_AT_ONCE = 20;
 
   private enum Warning implements Reason {
     UNKNOWN_ANNOTATION;
@@ -37,16 +38,29 @@ public final class UnknownAnnotations {
     this.known = List.of(known);
   }
 
-  /** Checks these objects, and forgets all others. */
-  public void checkAll(Collection<? extends HasMetadata> objects) {
+  /**
+   * Checks these objects, and forgets all others. Returns false if it has stopped after {@link
+   * #EVENTS_AT_ONCE}, so that the caller's other work does not wait for thousands of Events.
+   */
+  public boolean checkAll(Collection<? extends HasMetadata> objects) {
     reported
         .keySet()
         .retainAll(objects.stream().map(UnknownAnnotations::uid).collect(Collectors.toSet()));
-    objects.forEach(this::check);
+    int written = 0;
+    for (HasMetadata object : objects) {
+      if (warn(object) && ++written == EVENTS_AT_ONCE) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Writes an Event if the object has a mistake that it did not have at the last check. */
   public void check(HasMetadata object) {
+    var _ = warn(object);
+  }
+
+  private boolean warn(HasMetadata object) {
     List<String> unknown =
         Stream.ofNullable(object.getMetadata().getAnnotations())
             .flatMap(annotations -> annotations.keySet().stream())
@@ -55,12 +69,14 @@ public final class UnknownAnnotations {
             .toList();
     if (unknown.isEmpty()) {
       reported.remove(uid(object));
-      return;
+      return false;
     }
     List<String> before = reported.put(uid(object), unknown);
-    if (before == null || !before.containsAll(unknown)) {
+    boolean isNew = before == null || !before.containsAll(unknown);
+    if (isNew) {
       events.warning(object, Warning.UNKNOWN_ANNOTATION, message(object, unknown));
     }
+    return isNew;
   }
 
   /** The mistake may also be in the prefix, as in {@code mainstay.io/pool}. */

@@ -127,8 +127,8 @@ final class PoolReconciler implements AutoCloseable {
     settling.keySet().retainAll(pools.stream().map(Pool::name).toList());
     boolean done = reporter.tellServices(served, assignments, states, failures.keySet());
     done &= reporter.tellPools(pools, states, failures, served);
-    serviceAnnotations.checkAll(served.values());
-    poolAnnotations.checkAll(stored);
+    done &= serviceAnnotations.checkAll(served.values());
+    done &= poolAnnotations.checkAll(stored);
     on.metrics().show(states, assignments.refusals().size());
     Optional<KubernetesClientException> refusal =
         failures.values().stream()

@@ -52,7 +52,7 @@ record PoolReporter(
       Set<String> failed) {
     Map<IpAddress, HolderStatus> holdings = new HashMap<>();
     states.forEach(state -> state.holdings().forEach(h -> holdings.put(h.address(), h)));
-    boolean done = true;
+    var writes = new StatusWrites();
     for (var entry : served.entrySet()) {
       Request request = entry.getKey();
       Service service = entry.getValue();
@@ -62,13 +62,17 @@ record PoolReporter(
         continue;
       }
       var update = ServiceUpdate.of(service, request, assignments, holdings, on.clock().instant());
-      if (services.write(service, update)) {
-        update.news().forEach(line -> record(service, line));
-      } else {
-        done = false;
-      }
+      writes.add(service, update);
     }
-    return done;
+    return writes.send(this::tellService, on.nanos());
+  }
+
+  private boolean tellService(Service service, ServiceUpdate update) {
+    boolean written = services.write(service, update);
+    if (written) {
+      update.news().forEach(line -> record(service, line));
+    }
+    return written;
   }
 
   boolean tellPools(

@@ -7,6 +7,7 @@ import dev.mainstay.operator.status.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,19 @@ class UnknownAnnotationsTest implements EventRecorder {
         .containsOnly(
             "Service web: Mainstay ignores mainstay.dev/pol in metadata.annotations. Remove that, or"
                 + " correct it to mainstay.dev/addresses or mainstay.dev/pool.");
+  }
+
+  @Test
+  void manyMistakesAreSpreadOverSeveralCalls() {
+    var services =
+        IntStream.range(0, 30)
+            .mapToObj(i -> Services.of("web-" + i, "mainstay.dev/pol=a"))
+            .toList();
+
+    assertThat(annotations.checkAll(services)).isFalse();
+    assertThat(warnings).hasSize(20);
+    assertThat(annotations.checkAll(services)).isTrue();
+    assertThat(warnings).hasSize(30).doesNotHaveDuplicates();
   }
 
   @Override

@@ -97,8 +97,12 @@ public record ServiceUpdate(
         List.of());
   }
 
+  public boolean changesAddresses(Service service) {
+    return ingress.filter(addresses -> !addresses.equals(Request.shown(service))).isPresent();
+  }
+
   public boolean changes(Service service) {
-    return ingress.filter(addresses -> !addresses.equals(Request.shown(service))).isPresent()
+    return changesAddresses(service)
         || !Set.copyOf(conditions).equals(Request.conditions(service).collect(Collectors.toSet()));
   }
 
