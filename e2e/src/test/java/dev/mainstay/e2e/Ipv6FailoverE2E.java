@@ -4,6 +4,8 @@ import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Waiting;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,9 +46,16 @@ class Ipv6FailoverE2E {
     // Given
     for (LabNode node : cluster.nodes()) {
       cluster.exec(node, "sysctl", "-w", "net.ipv6.conf.all.disable_ipv6=1").orThrow("sysctl");
-      new Pods(cluster, "operator", node).delete();
+      // An API server that started with IPv6 talks to itself on ::1.
+      cluster.exec(node, "pkill", "-KILL", "-x", "kube-apiserver").orThrow("pkill");
+      StaticPods.awaitReady(cluster, node);
     }
-    mainstay.replicas().awaitRolledOut();
+    cluster.nodes().forEach(node -> new Pods(cluster, "operator", node).delete());
+    Waiting.until(
+        "a replica runs on each node",
+        Duration.ofMinutes(3),
+        Duration.ofSeconds(1),
+        () -> cluster.nodes().stream().allMatch(this::hasReadyReplica));
 
     // When
     cluster.addIpv6();
@@ -54,5 +63,11 @@ class Ipv6FailoverE2E {
 
     // Then
     ipv6.awaitReady();
+  }
+
+  private boolean hasReadyReplica(LabNode node) {
+    return new Pods(cluster, "operator", node)
+        .get("{.items[*].status.conditions[?(@.type==\"Ready\")].status}")
+        .equals("True");
   }
 }

@@ -81,11 +81,7 @@ class KubeVipEtcdE2E {
     cluster.faults().stopEtcd(node);
     Waiting.sleep(STOPPED);
     cluster.faults().startEtcd(node);
-    Waiting.until(
-        "the API server of " + node.name() + " is ready",
-        LONG,
-        Duration.ofSeconds(1),
-        () -> StaticPods.isReady(cluster, node));
+    StaticPods.awaitReady(cluster, node);
     mainstay.awaitSettled(3, 1, LONG);
   }
 }

@@ -33,6 +33,14 @@ final class StaticPods {
                 && isReady(cluster, node));
   }
 
+  static void awaitReady(KubeadmCluster cluster, LabNode node) {
+    Waiting.until(
+        "the API server of " + node.name() + " is ready",
+        LONG,
+        Duration.ofSeconds(1),
+        () -> isReady(cluster, node));
+  }
+
   static boolean isReady(KubeadmCluster cluster, LabNode node) {
     return cluster
             .exec(node, "curl", "-skf", "-m", "3", cluster.apiServer(node) + "/readyz")
