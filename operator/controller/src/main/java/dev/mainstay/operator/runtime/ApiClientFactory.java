@@ -15,6 +15,8 @@ import javax.net.ssl.TrustManager;
 
 /** Creates and ends the JDK's HTTP client on which a Kubernetes client runs. */
 final class ApiClientFactory extends JdkHttpClientFactory {
+  private static final String[] SUITES = suitesWithChaCha20First();
+
   private final Executor threads;
   private final Config config;
 
@@ -33,18 +35,22 @@ final class ApiClientFactory extends JdkHttpClientFactory {
   }
 
   /**
-   * Offers ChaCha20 first. The image's JVM uses only the compiler C1, which has no intrinsics for
-   * AES-GCM, so that would be most of the cost of reading large objects. The server may still
-   * choose any of the JDK's default suites.
+   * The image's JVM uses only the compiler C1, which has no intrinsics for AES-GCM, so that would
+   * be most of the cost of reading large objects. The server may still choose any of the JDK's
+   * default suites.
    */
-  @Override
-  protected void additionalConfig(HttpClient.Builder builder) {
+  private static String[] suitesWithChaCha20First() {
     String[] suites =
         SSLUtils.sslContext(null, new TrustManager[0]).getDefaultSSLParameters().getCipherSuites();
     Arrays.sort(suites, Comparator.comparing(suite -> !suite.startsWith("TLS_CHACHA20")));
+    return suites;
+  }
+
+  @Override
+  protected void additionalConfig(HttpClient.Builder builder) {
     builder.sslParameters(
         new SSLParameters(
-            suites,
+            SUITES,
             Arrays.stream(config.getTlsVersions())
                 .map(TlsVersion::javaName)
                 .toArray(String[]::new)));
