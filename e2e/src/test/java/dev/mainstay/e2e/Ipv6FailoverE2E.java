@@ -51,6 +51,7 @@ class Ipv6FailoverE2E {
       StaticPods.awaitReady(cluster, node);
     }
     cluster.nodes().forEach(node -> new Pods(cluster, "operator", node).delete());
+    // "rollout status" could still read the DaemonSet's status from before the deletion.
     Waiting.until(
         "a replica runs on each node",
         Duration.ofMinutes(3),

@@ -24,7 +24,8 @@ public final class ServicesSection {
       - The 5 000 Services are headless and have no selector. The memory is the highest working set of the operator's leader
         in the half minute before and after them.
       - A large Service has 250 kB in the annotation that asks for an address. A row "beside" other Services has a result
-        only if the operator's leader has neither restarted nor changed.
+        only if the operator's leader has neither restarted nor changed. Its first run begins as soon as the other Services
+        exist, while the operator is still receiving them.
       - The rows with a /24 or with 500 Nodes have pools of their own, in a dual-stack cluster whose nodes are also in a /16.
         The three pools run in the same minute, and each figure is the mean of a pool's pods.
       - Of the 500 Nodes, 495 have no machine and are not ready. The memory is measured as for the 5 000 Services.
