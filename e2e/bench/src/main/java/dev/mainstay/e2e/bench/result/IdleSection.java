@@ -37,13 +37,14 @@ public final class IdleSection {
         + """
 
         The node with the virtual IP, and the average of the standby nodes. Each run is a new installation, and each figure
-        the mean of the runs. Memory is the sum of the working sets of the provider's containers.
+        the mean of the runs. Memory is the sum of the working sets of the provider's containers. **Busiest node** is the most
+        CPU that these containers used on any node in any run.
 
-        | provider | all its containers | kube-apiserver | etcd | kubelet | provider / kube-apiserver | all its containers, standby | memory | memory, standby | runs |
-        |---|---|---|---|---|---|---|---|---|---|
+        | provider | all its containers | kube-apiserver | etcd | kubelet | provider / kube-apiserver | all its containers, standby | memory | memory, standby | runs | busiest node |
+        |---|---|---|---|---|---|---|---|---|---|---|
         """
         + String.join("", table.providers().stream().map(p -> line(p, table.only(p))).toList())
-        + containers(table.only(ONE_ENDPOINT))
+        + containers(table.only(BOTH_RESOURCES))
         + secondEndpoint(table.only(ONE_ENDPOINT), table.only(TWO_ENDPOINTS));
   }
 
@@ -80,7 +81,7 @@ public final class IdleSection {
   private static String line(String provider, IdleTable table) {
     double own = table.cpu(HOLDER, IdleRow::own);
     double apiServer = table.cpu(HOLDER, named(API_SERVER));
-    return "| %s | %s | %s | %s | %s | %s | %s | %d MiB | %d MiB | %d |\n"
+    return "| %s | %s | %s | %s | %s | %s | %s | %d MiB | %d MiB | %d | %s |\n"
         .formatted(
             provider,
             number(own),
@@ -91,7 +92,8 @@ public final class IdleSection {
             number(table.cpu(BACKUP, IdleRow::own)),
             table.memoryMiB(HOLDER),
             table.memoryMiB(BACKUP),
-            table.runs());
+            table.runs(),
+            number(table.highestCpu()));
   }
 
   private static String containers(IdleTable mainstay) {
@@ -102,7 +104,7 @@ public final class IdleSection {
         new StringBuilder(
             """
 
-            The containers of Mainstay. The working set is the largest of the three nodes:
+            The containers of Mainstay with both resources. The working set is the largest of any node in any run:
 
             | container | node with the virtual IP | standby | working set |
             |---|---|---|---|

@@ -1,7 +1,9 @@
 package dev.mainstay.e2e.bench.result;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -42,6 +44,20 @@ public record IdleTable(List<IdleRow> rows) {
   /** Does the same for the working sets of the provider's containers. */
   long memoryMiB(String role) {
     return Math.round(mean(role, IdleRow::own, IdleRow::workingSetMiB));
+  }
+
+  /** Returns the highest CPU usage of the provider's containers on one node in one run. */
+  double highestCpu() {
+    Map<String, Double> sums = new HashMap<>();
+    double highest = 0;
+    for (IdleRow row : rows) {
+      if (row.own()) {
+        highest = Math.max(highest, sums.merge(row.node(), row.cpuPercent(), Double::sum));
+      } else if (row.container().equals(IdleRow.KUBELET)) {
+        sums.remove(row.node()); // the last row of a node's run
+      }
+    }
+    return highest;
   }
 
   long runs() {

@@ -61,29 +61,38 @@ class IdleSectionTest {
         .contains(
             """
             |---|---|---|---|---|---|---|
-            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 | 144 MiB | 141 MiB | 1 |
-            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 | 72 MiB | 71 MiB | 1 |
-            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 | 72 MiB | 71 MiB | 1 |
+            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 | 144 MiB | 141 MiB | 1 | 1.25 |
+            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 | 72 MiB | 71 MiB | 1 | 1.75 |
+            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 | 72 MiB | 71 MiB | 1 | 0.25 |
             """);
   }
 
   @Test
   void listsContainersOfMainstayAndWhatSecondEndpointAdds() {
+    // Given
+    IdleTable table =
+        TABLE.with(
+            IdleSection.BOTH_RESOURCES,
+            provider(
+                IdleSection.BOTH_RESOURCES,
+                row("mainstay-operator/operator", 2.0, 1.8),
+                row("mainstay-main-vip/agent", 0.25, 0.2)));
+
     // When, Then
-    assertThat(IdleSection.of(TABLE))
+    assertThat(IdleSection.of(table))
         .endsWith(
             """
             | container | node with the virtual IP | standby | working set |
             |---|---|---|---|
             | mainstay-main-vip/agent | 0.25 | 0.20 | 72 MiB |
-            | mainstay-operator/operator | 1.00 | 0.80 | 72 MiB |
+            | mainstay-operator/operator | 2.00 | 1.80 | 72 MiB |
 
             A second `ControlPlaneEndpoint` adds 0.50 % on the node that has both virtual IPs, and 0.10 % on each other node.
             """);
   }
 
   @Test
-  void severalRunsGiveTheirMean() {
+  void severalRunsGiveTheirMeanAndBusiestNode() {
     // Given
     List<IdleRow> runs =
         Stream.of(row("agent", 1, 2), row("agent", 2, 5))
@@ -92,7 +101,7 @@ class IdleSectionTest {
 
     // When, Then
     assertThat(IdleSection.of(new IdleTable(runs)))
-        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 72 MiB | 71 MiB | 2 |");
+        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 72 MiB | 71 MiB | 2 | 5.00 |");
   }
 
   @Test
