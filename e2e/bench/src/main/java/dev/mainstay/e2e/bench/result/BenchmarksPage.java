@@ -1,10 +1,7 @@
 package dev.mainstay.e2e.bench.result;
 
-import dev.mainstay.e2e.bench.fault.Scenario;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Writes the text of {@code docs/benchmarks.md} from the measured figures. Pure. */
@@ -17,8 +14,6 @@ public final class BenchmarksPage {
       stacked etcd, in containers on one bridge. Of an even number of runs, the median is the lower middle one.
 
       """;
-
-  private static final String FAILOVER = "## Failover";
 
   /** Its times are copied from the output of end-to-end tests. */
   private static final String REPAIRS = "## Certificates and repairs";
@@ -47,7 +42,9 @@ public final class BenchmarksPage {
                     : ClientsSection.of(ipv4),
                 ipv6.rows().isEmpty() ? section(before, Ipv6Section.HEADING) : Ipv6Section.of(ipv6),
                 section(before, MaintenanceSection.HEADING),
-                table.rows().isEmpty() ? section(before, FAILOVER) : failover(table),
+                table.rows().isEmpty()
+                    ? section(before, FailoverSection.HEADING)
+                    : new FailoverSection(before, table).text(),
                 throughput
                     .map(ThroughputSection::of)
                     .orElseGet(() -> section(before, ThroughputSection.HEADING)),
@@ -73,67 +70,5 @@ public final class BenchmarksPage {
     int start = page.indexOf("\n" + heading + "\n") + 1;
     int next = page.indexOf("\n## ", start);
     return start == 0 ? "" : page.substring(start, next < 0 ? page.length() : next);
-  }
-
-  private static String failover(FaultTable table) {
-    return FAILOVER
-        + "\n\nHow long **new connections** fail after a fault, in milliseconds.\n"
-        + "Measured with `make bench-failover` on "
-        + table.machines()
-        + ".\n\n"
-        + figures(table)
-        + "\n### Method\n\n"
-        + Method.TEXT
-        + "\n"
-        + systems(table);
-  }
-
-  private static String systems(FaultTable table) {
-    var text =
-        new StringBuilder(
-            """
-            | provider | profile | configuration |
-            |---|---|---|
-            """);
-    Set<String> lines = new LinkedHashSet<>();
-    for (FaultTableRow row : table.rows()) {
-      lines.add("| %s | %s | %s |\n".formatted(row.provider(), row.profile(), row.configuration()));
-    }
-    lines.forEach(text::append);
-    return text.toString();
-  }
-
-  private static String figures(FaultTable table) {
-    var text =
-        new StringBuilder(
-            """
-            | scenario | provider | profile | runs | min | median | slowest | disturbed median | disturbed slowest | failed | in flight | requests | reported median |
-            |---|---|---|---|---|---|---|---|---|---|---|---|---|
-            """);
-    for (Scenario scenario : Scenario.values()) {
-      for (FaultTableRow row : rows(table, scenario)) {
-        text.append(
-            "| %s | %s | %s | %d | %d | %d | %d | %d | %d | %d | %d | %d | %s |\n"
-                .formatted(
-                    row.scenario(),
-                    row.provider(),
-                    row.profile(),
-                    row.runs(),
-                    row.minMs(),
-                    row.medianMs(),
-                    row.slowest(FaultRun::outageMs),
-                    row.disturbedMedianMs(),
-                    row.slowest(FaultRun::disturbedMs),
-                    row.failedRequests(),
-                    row.inHandRequests(),
-                    row.requests(),
-                    row.reportedMedianMs() == null ? "" : row.reportedMedianMs()));
-      }
-    }
-    return text.append('\n').append(table.reports()).append(table.lateness()).toString();
-  }
-
-  private static List<FaultTableRow> rows(FaultTable table, Scenario scenario) {
-    return table.rows().stream().filter(row -> row.scenario().equals(scenario.label())).toList();
   }
 }

@@ -16,6 +16,9 @@ public final class Method {
       - **Reported** is the outage in Mainstay's status.
       - A profile only sets VRRP's timers, so Fast has rows only where they matter. A rollout replaces the six pods of
         HAProxy. An upgrade replaces all nine pods and moves the address once.
+      - With ARP, the provider **KubeVip** waits for a Lease. The rows "tuned" shorten it from the default of 15 s to 5 s.
+        With **BGP** every node has the address, so only the requests that the router sends to the faulty node fail.
+        Read the columns "disturbed" there.
       """;
 
   private Method() {}

@@ -1,8 +1,8 @@
 package dev.mainstay.e2e.bench.result;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The section about Services in {@code docs/benchmarks.md}. Pure. */
 public final class ServicesSection {
@@ -33,20 +33,17 @@ public final class ServicesSection {
 
   private ServicesSection() {}
 
-  /** Returns the page with this section in place of the former one. */
+  /** Returns the page with this section in place of the former one, whose other rows stay. */
   public static String into(String page, List<ServiceResult> results) {
     String machines =
         results.stream()
             .map(r -> r.machine().text())
             .distinct()
             .collect(Collectors.joining(" and on "));
+    var former = new FormerSection(page, HEADING, machines);
     String rows =
-        results.stream()
-            .sorted(Comparator.comparing(ServiceResult::row))
-            .map(
-                r ->
-                    "| %s | %s | %s |\n"
-                        .formatted(r.row().what(), r.row().provider().label(), r.figures().text()))
+        Stream.of(ServiceRow.values())
+            .map(row -> line(row, results, former))
             .collect(Collectors.joining());
     String table =
         """
@@ -60,5 +57,14 @@ public final class ServicesSection {
       """
             .formatted(HEADING, machines, rows);
     return BenchmarksPage.with(page, HEADING, table + METHOD);
+  }
+
+  private static String line(ServiceRow row, List<ServiceResult> results, FormerSection former) {
+    String beginning = "| %s | %s | ".formatted(row.what(), row.provider().label());
+    return results.stream()
+        .filter(result -> result.row() == row)
+        .map(result -> beginning + result.figures().text() + " |\n")
+        .findFirst()
+        .orElseGet(() -> former.lines(beginning));
   }
 }

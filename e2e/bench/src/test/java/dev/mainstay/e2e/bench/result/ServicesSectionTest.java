@@ -82,6 +82,18 @@ class ServicesSectionTest {
   }
 
   @Test
+  void rowsThatWereNotMeasuredAgainStay() {
+    // Given
+    String before = ServicesSection.into("# Benchmarks\n", RESULTS);
+    var again = result(ServiceRow.POWER_METALLB, new Times(List.of(5200L), 60_000));
+
+    // When, Then
+    assertThat(ServicesSection.into(before, List.of(again)))
+        .isEqualTo(before.replace("| 3400 ms", "| 5200 ms"))
+        .isNotEqualTo(before);
+  }
+
+  @Test
   void resultsAreReadAsTheyWereWritten(@TempDir Path folder) {
     // When
     new BenchFiles(folder).write(RESULTS);
