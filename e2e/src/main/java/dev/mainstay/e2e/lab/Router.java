@@ -77,6 +77,8 @@ public final class Router implements AutoCloseable {
         template bgp node {
           local %s as %d;
           passive yes;
+          # By default, a node that has died several times is refused for five minutes.
+          error wait time 1, 5;
           ipv4 { import all; export none; };
         }
         """
