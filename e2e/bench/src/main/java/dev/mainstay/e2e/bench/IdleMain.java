@@ -76,29 +76,30 @@ public final class IdleMain {
     for (MeasuredSystem system : options.systems()) {
       for (int run = 1; run <= options.runs(); run++) {
         System.out.printf("%s, run %d: %s%n", system.label(), run, system.configuration());
-        installAndMeasure(system, run == 1);
+        installAndMeasure(system, run);
       }
     }
     files.writePage(Checkout.root().resolve("docs/benchmarks.md"));
     System.out.printf("%n%s%nFiles: %s%n", IdleSection.of(table), files.folder());
   }
 
-  private void installAndMeasure(MeasuredSystem system, boolean withVariants) {
+  private void installAndMeasure(MeasuredSystem system, int run) {
     Installation installation = system.in(cluster);
     installation.install();
-    measure(system.competitor() ? system.provider() : IdleSection.BOTH_RESOURCES, installation);
-    if (withVariants && installation instanceof MainstayInstallation mainstay) {
+    measure(
+        system.competitor() ? system.provider() : IdleSection.BOTH_RESOURCES, run, installation);
+    if (run == 1 && installation instanceof MainstayInstallation mainstay) {
       // The competitors do not watch etcd.
       cluster.kubectl("delete", "etcdtopologies", "main").orThrow("delete etcdtopologies main");
-      measure(system.provider(), installation);
+      measure(system.provider(), run, installation);
       addEndpoint(mainstay);
-      measure(IdleSection.TWO_ENDPOINTS, installation);
+      measure(IdleSection.TWO_ENDPOINTS, run, installation);
       removeEndpoint();
     }
     installation.remove();
   }
 
-  private void measure(String provider, Installation installation) {
+  private void measure(String provider, int run, Installation installation) {
     List<LabNode> nodes = cluster.controlPlaneNodes();
     pause(provider + " settles", options.settle());
     LabNode holder = installation.holder();
@@ -118,7 +119,7 @@ public final class IdleMain {
     for (int i = 0; i < nodes.size(); i++) {
       LabNode node = nodes.get(i);
       String role = node.equals(holder) ? IdleRow.HOLDER : IdleRow.BACKUP;
-      rows.addAll(IdleRow.of(provider, node.name(), role, before.get(i), after.get(i), taken));
+      rows.addAll(IdleRow.of(provider, run, node.name(), role, before.get(i), after.get(i), taken));
     }
     table = table.with(provider, rows);
     files.write(table);

@@ -117,14 +117,17 @@ public record BenchFiles(Path folder) {
   }
 
   /**
-   * Writes {@code docs/benchmarks.md} and its chart from the files. A section without measured
-   * figures keeps its text, because it may come from another machine.
+   * Writes {@code docs/benchmarks.md} and its chart from the files. A section whose figures are
+   * missing keeps its text, because it may come from another machine.
    */
   public void writePage(Path page) {
     FaultTable clients = table(CLIENTS);
-    ClientsChart.of(clients).ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
     try {
       String before = Files.exists(page) ? Files.readString(page) : "";
+      if (ClientsSection.COMPARISON.replaces(before, clients)) {
+        ClientsChart.of(clients)
+            .ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
+      }
       String planned = MaintenanceSection.into(before, table(MAINTENANCE));
       write(page, BenchmarksPage.of(planned, table(FAILOVER), throughput(), idle(), clients));
     } catch (IOException e) {

@@ -23,7 +23,7 @@ public final class BenchmarksPage {
   /**
    * Returns the new text of the page.
    *
-   * @param before its former text; a section without figures is taken from there
+   * @param before its former text; a section whose figures are missing is taken from there
    * @param table the runs with new connections only
    * @param clients the runs with real clients
    */
@@ -37,10 +37,12 @@ public final class BenchmarksPage {
     FaultTable ipv6 = clients.withIpv6(true);
     List<String> sections =
         Stream.of(
-                ipv4.rows().isEmpty()
-                    ? section(before, ClientsSection.HEADING)
-                    : ClientsSection.of(ipv4),
-                ipv6.rows().isEmpty() ? section(before, Ipv6Section.HEADING) : Ipv6Section.of(ipv6),
+                ClientsSection.COMPARISON.replaces(before, ipv4)
+                    ? ClientsSection.of(ipv4)
+                    : section(before, ClientsSection.HEADING),
+                Ipv6Section.COMPARISON.replaces(before, ipv6)
+                    ? Ipv6Section.of(ipv6)
+                    : section(before, Ipv6Section.HEADING),
                 section(before, MaintenanceSection.HEADING),
                 table.rows().isEmpty()
                     ? section(before, FailoverSection.HEADING)
@@ -48,7 +50,9 @@ public final class BenchmarksPage {
                 throughput
                     .map(ThroughputSection::of)
                     .orElseGet(() -> section(before, ThroughputSection.HEADING)),
-                idle.rows().isEmpty() ? section(before, IdleSection.HEADING) : IdleSection.of(idle),
+                IdleSection.replaces(before, idle)
+                    ? IdleSection.of(idle)
+                    : section(before, IdleSection.HEADING),
                 section(before, BackupSection.HEADING),
                 section(before, REPAIRS),
                 section(before, ServicesSection.HEADING),

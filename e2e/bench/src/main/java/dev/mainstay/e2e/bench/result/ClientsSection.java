@@ -15,6 +15,11 @@ import java.util.Set;
 /** Writes the page's section about real clients. Pure. */
 public final class ClientsSection {
   static final String HEADING = "## Real clients";
+  static final Comparison COMPARISON =
+      new Comparison(
+          HEADING,
+          MeasuredSystem.WITH_CLIENTS,
+          ClientRow.ALL.stream().map(ClientRow::scenario).toList());
 
   private static final String METHOD =
       """

@@ -9,12 +9,14 @@ import java.util.List;
  * What one container used while nothing happened. The JSON file has the same fields.
  *
  * @param provider the measured provider, also in the rows of the containers it is compared with
+ * @param run counts the installations of the provider, from 1
  * @param role {@link #HOLDER} if the node had the virtual IP, else {@link #BACKUP}
  * @param container see {@link Usage#name}
  * @param cpuPercent of one core
  */
 @JsonPropertyOrder({
   "provider",
+  "run",
   "node",
   "role",
   "container",
@@ -24,6 +26,7 @@ import java.util.List;
 })
 public record IdleRow(
     String provider,
+    int run,
     String node,
     String role,
     String container,
@@ -62,6 +65,7 @@ public record IdleRow(
    */
   public static List<IdleRow> of(
       String provider,
+      int run,
       String node,
       String role,
       List<Usage> before,
@@ -75,6 +79,7 @@ public record IdleRow(
         rows.add(
             new IdleRow(
                 provider,
+                run,
                 node,
                 role,
                 now.name(),

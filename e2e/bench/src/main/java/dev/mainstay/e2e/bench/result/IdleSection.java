@@ -11,6 +11,7 @@ import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Writes the page's section about the CPU usage while idle. Pure. */
 public final class IdleSection {
@@ -23,7 +24,18 @@ public final class IdleSection {
   /** Provider of the rows that were measured while the EtcdTopology still existed. */
   public static final String BOTH_RESOURCES = ONE_ENDPOINT + " and EtcdTopology";
 
+  private static final Pattern PROVIDERS = Pattern.compile(" after the installation: (.+)");
+
   private IdleSection() {}
+
+  /** Whether the section can be written from this table without erasing a provider of the page. */
+  static boolean replaces(String page, IdleTable table) {
+    return !table.rows().isEmpty()
+        && PROVIDERS
+            .matcher(BenchmarksPage.section(page, HEADING))
+            .results()
+            .allMatch(line -> table.providers().containsAll(List.of(line.group(1).split("; "))));
+  }
 
   public static String of(IdleTable table) {
     return HEADING

@@ -1,7 +1,9 @@
 package dev.mainstay.e2e.bench.result;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingDouble;
+
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -48,16 +50,13 @@ public record IdleTable(List<IdleRow> rows) {
 
   /** Returns the highest CPU usage of the provider's containers on one node in one run. */
   double highestCpu() {
-    Map<String, Double> sums = new HashMap<>();
-    double highest = 0;
-    for (IdleRow row : rows) {
-      if (row.own()) {
-        highest = Math.max(highest, sums.merge(row.node(), row.cpuPercent(), Double::sum));
-      } else if (row.container().equals(IdleRow.KUBELET)) {
-        sums.remove(row.node()); // the last row of a node's run
-      }
-    }
-    return highest;
+    return rows.stream()
+        .filter(IdleRow::own)
+        .collect(
+            groupingBy(row -> Map.entry(row.run(), row.node()), summingDouble(IdleRow::cpuPercent)))
+        .values()
+        .stream()
+        .reduce(0.0, Math::max);
   }
 
   long runs() {

@@ -18,6 +18,12 @@ public final class Ipv6Section {
               Scenario.NODE_KILL, ClientKind.NEW_CONNECTIONS, ClientKind.SECOND_NEW_CONNECTIONS),
           new Line(Scenario.SWITCHOVER, ClientKind.HOST_WATCH, ClientKind.SECOND_WATCH));
 
+  static final Comparison COMPARISON =
+      new Comparison(
+          HEADING,
+          List.of(MeasuredSystem.MAINSTAY_DUAL_STACK, MeasuredSystem.MAINSTAY_IPV6),
+          LINES.stream().map(Line::scenario).toList());
+
   private static final String METHOD =
       """
       In the dual-stack cluster one node holds both virtual IPs, so the clients of both families see the same faults. They

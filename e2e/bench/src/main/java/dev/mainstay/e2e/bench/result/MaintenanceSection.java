@@ -65,14 +65,22 @@ public final class MaintenanceSection {
               List.of(ETCD_STOP),
               run -> (run.over() ? "" : "over ") + seconds(run.outageMs())));
 
+  static final Comparison COMPARISON =
+      new Comparison(
+          HEADING,
+          MeasuredSystem.WITH_CLIENTS,
+          LINES.stream().flatMap(line -> line.scenarios().stream()).toList());
+
   private MaintenanceSection() {}
 
-  /** Returns the page with this section in place of the former one, if anything was measured. */
+  /**
+   * Returns the page with this section in place of the former one, unless that would erase figures.
+   */
   static String into(String page, FaultTable table) {
     String section =
         "%s\n\nEach cell lists all runs. Measured with `make bench-maintenance` on %s.\n\n%s\n%s"
             .formatted(HEADING, table.machines(), table(table), METHOD);
-    return table.rows().isEmpty() ? page : BenchmarksPage.with(page, HEADING, section);
+    return COMPARISON.replaces(page, table) ? BenchmarksPage.with(page, HEADING, section) : page;
   }
 
   /** Returns the table in Markdown. */

@@ -22,7 +22,7 @@ class IdleRowTest {
   }
 
   private static List<IdleRow> rows(List<Usage> before, List<Usage> after) {
-    return IdleRow.of("kube-vip", "cp-1", IdleRow.HOLDER, before, after, TAKEN);
+    return IdleRow.of("kube-vip", 1, "cp-1", IdleRow.HOLDER, before, after, TAKEN);
   }
 
   @Test
@@ -38,7 +38,7 @@ class IdleRowTest {
         .extracting(IdleRow::container)
         .containsExactly("kube-vip", "kube-apiserver", "etcd", "kubelet");
     assertThat(rows.getFirst())
-        .isEqualTo(new IdleRow("kube-vip", "cp-1", IdleRow.HOLDER, "kube-vip", 0.27, 20, TAKEN));
+        .isEqualTo(new IdleRow("kube-vip", 1, "cp-1", IdleRow.HOLDER, "kube-vip", 0.27, 20, TAKEN));
   }
 
   @Test

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.result.IdleRow.Taken;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +33,12 @@ class IdleSectionTest {
     return new Row(container, holder, backup);
   }
 
-  /** The provider's containers on three nodes, beside the same API server, etcd and kubelet. */
   private static List<IdleRow> provider(String provider, Row... own) {
+    return run(provider, 1, own);
+  }
+
+  /** The provider's containers on three nodes, beside the same API server, etcd and kubelet. */
+  private static List<IdleRow> run(String provider, int run, Row... own) {
     var taken = new Taken("2026-11-21", 300, 240, Samples.HERE.machine());
     return Stream.concat(
             Stream.of(own),
@@ -41,11 +47,11 @@ class IdleSectionTest {
             row ->
                 Stream.of(
                     new IdleRow(
-                        provider, "cp-1", "backup", row.container(), row.backup(), 70, taken),
+                        provider, run, "cp-1", "backup", row.container(), row.backup(), 70, taken),
                     new IdleRow(
-                        provider, "cp-2", "holder", row.container(), row.holder(), 72, taken),
+                        provider, run, "cp-2", "holder", row.container(), row.holder(), 72, taken),
                     new IdleRow(
-                        provider, "cp-3", "backup", row.container(), row.backup(), 71, taken)))
+                        provider, run, "cp-3", "backup", row.container(), row.backup(), 71, taken)))
         .toList();
   }
 
@@ -95,13 +101,16 @@ class IdleSectionTest {
   void severalRunsGiveTheirMeanAndBusiestNode() {
     // Given
     List<IdleRow> runs =
-        Stream.of(row("agent", 1, 2), row("agent", 2, 5))
-            .flatMap(run -> provider(MAINSTAY, run).stream())
+        Stream.of(
+                run(MAINSTAY, 1, row("agent", 1, 2)),
+                run(MAINSTAY, 2, row("agent", 2, 3), row("operator", 0, 2)))
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(IdleRow::container))
             .toList();
 
     // When, Then
     assertThat(IdleSection.of(new IdleTable(runs)))
-        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 72 MiB | 71 MiB | 2 | 5.00 |");
+        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 108 MiB | 106 MiB | 2 | 5.00 |");
   }
 
   @Test
@@ -110,6 +119,22 @@ class IdleSectionTest {
     assertThat(IdleSection.of(TABLE.only("kube-vip-manifest")))
         .contains("| kube-vip-manifest |")
         .doesNotContain("containers of Mainstay", "A second");
+  }
+
+  @Test
+  void pageKeepsItsSectionUntilEachOfItsProvidersIsMeasured() {
+    // Given
+    String before = page("", TABLE);
+    List<IdleRow> again = provider("kube-vip-manifest", row("kube-vip", 0.35, 0.05));
+
+    // When, Then
+    assertThat(page(before, new IdleTable(again))).isEqualTo(before);
+    assertThat(page(before, TABLE.with("kube-vip-manifest", again)))
+        .contains("| kube-vip-manifest | 0.35 |");
+  }
+
+  private static String page(String before, IdleTable table) {
+    return BenchmarksPage.of(before, FaultTable.EMPTY, Optional.empty(), table, FaultTable.EMPTY);
   }
 
   @Test
