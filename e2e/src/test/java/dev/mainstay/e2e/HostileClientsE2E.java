@@ -41,7 +41,7 @@ class HostileClientsE2E {
 
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */
   private static OutageReport attacked(int port, List<String> effects) {
-    try (Scene scene = Scene.begin()) {
+    try (Scene scene = Scene.lightlyProbed()) {
       awaitLivenessProbes(scene);
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);

@@ -83,7 +83,11 @@ class OrdinaryHostE2E {
     }
   }
 
-  /** Without the kubelet, nobody starts the agent again. */
+  /**
+   * Without the kubelet, nobody starts the agent again. The load runs in keepalived's container,
+   * where it competes with the renewal of the address. A lab node has no slices of systemd, so
+   * outside a pod it would also take the CPU that HAProxy has requested.
+   */
   @Test
   @Tag("whole")
   void addressStaysForAMinuteOfOverloadWithoutAgent() {
@@ -98,7 +102,10 @@ class OrdinaryHostE2E {
         shell(
             scene,
             holder,
-            "for _ in $(seq $((8 * $(nproc)))); do timeout 60 sh -c 'while :; do :; done' & done; wait");
+            """
+            crictl exec $(crictl ps -q --name '^keepalived$') sh -c '
+              for _ in $(seq $((8 * $(nproc)))); do timeout 60 sh -c "while :; do :; done" & done; wait'
+            """);
       } finally {
         scene.cluster().faults().killProcess(holder, "^kubelet", "CONT");
       }
