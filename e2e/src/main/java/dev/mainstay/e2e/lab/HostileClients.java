@@ -17,10 +17,7 @@ import java.util.List;
  * lab's nodes, because they run on the same machine.
  */
 public final class HostileClients implements AutoCloseable {
-  /** With a quarter of this pause, the new connections alone can use up two cores. */
-  private static final Duration PAUSE = Duration.ofSeconds(2);
-
-  private static final Duration BETWEEN_HEADERS = Duration.ofMillis(500);
+  private static final Duration PAUSE = Duration.ofMillis(500);
   private static final byte[] REQUEST = bytes("GET / HTTP/1.1\r\nHost: a\r\n");
   private static final byte[] HEADER = bytes("X-Long: " + "a".repeat(500) + "\r\n");
 
@@ -44,7 +41,7 @@ public final class HostileClients implements AutoCloseable {
     while (!Thread.currentThread().isInterrupted()) {
       try (var socket = new Socket()) {
         socket.connect(new InetSocketAddress(address, port), 1000);
-        socket.setSoTimeout(talks ? (int) BETWEEN_HEADERS.toMillis() : 0);
+        socket.setSoTimeout(talks ? (int) PAUSE.toMillis() : 0);
         hold(socket, talks);
       } catch (IOException _) {
         // The server refused or closed the connection, as it should.
