@@ -17,7 +17,7 @@ import java.util.List;
  * lab's nodes, because they run on the same machine.
  */
 public final class HostileClients implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration BETWEEN_HEADERS = Duration.ofMillis(500);
   private static final byte[] REQUEST = bytes("GET / HTTP/1.1\r\nHost: a\r\n");
   private static final byte[] HEADER = bytes("X-Long: " + "a".repeat(500) + "\r\n");
 
@@ -26,27 +26,28 @@ public final class HostileClients implements AutoCloseable {
   private HostileClients() {}
 
   /** Opens this many connections of each kind. */
-  public static HostileClients begin(String address, int port, int ofEachKind) {
+  public static HostileClients begin(String address, int port, int ofEachKind, Duration pause) {
     var all = new HostileClients();
     for (int i = 0; i < 2 * ofEachKind; i++) {
       boolean talks = i % 2 == 0;
-      Duration first = PAUSE.multipliedBy(i).dividedBy(2L * ofEachKind);
-      all.clients.add(Thread.startVirtualThread(() -> attack(address, port, talks, first)));
+      Duration first = pause.multipliedBy(i).dividedBy(2L * ofEachKind);
+      all.clients.add(Thread.startVirtualThread(() -> attack(address, port, talks, first, pause)));
     }
     return all;
   }
 
-  private static void attack(String address, int port, boolean talks, Duration first) {
+  private static void attack(
+      String address, int port, boolean talks, Duration first, Duration pause) {
     pause(first);
     while (!Thread.currentThread().isInterrupted()) {
       try (var socket = new Socket()) {
         socket.connect(new InetSocketAddress(address, port), 1000);
-        socket.setSoTimeout(talks ? (int) PAUSE.toMillis() : 0);
+        socket.setSoTimeout(talks ? (int) BETWEEN_HEADERS.toMillis() : 0);
         hold(socket, talks);
       } catch (IOException _) {
         // The server refused or closed the connection, as it should.
       }
-      pause(PAUSE);
+      pause(pause);
     }
   }
 
