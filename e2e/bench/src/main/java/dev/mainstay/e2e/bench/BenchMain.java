@@ -79,7 +79,8 @@ public final class BenchMain {
     }
     if (options.render() || options.preset() != Preset.QUICK) {
       files.writePage(page);
-      System.out.println("Page: " + page);
+      System.out.printf(
+          "Page: %s. A comparison is replaced only when all its rows have enough runs.%n", page);
     }
   }
 

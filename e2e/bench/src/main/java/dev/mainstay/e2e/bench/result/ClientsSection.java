@@ -19,7 +19,8 @@ public final class ClientsSection {
       new Comparison(
           HEADING,
           MeasuredSystem.WITH_CLIENTS,
-          ClientRow.ALL.stream().map(ClientRow::scenario).toList());
+          ClientRow.ALL.stream().map(ClientRow::scenario).toList(),
+          _ -> 7);
 
   private static final String METHOD =
       """

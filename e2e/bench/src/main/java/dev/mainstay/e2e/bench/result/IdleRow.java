@@ -57,6 +57,13 @@ public record IdleRow(
   @JsonPropertyOrder({"date", "settleSeconds", "measureSeconds", "machine"})
   public record Taken(String date, long settleSeconds, long measureSeconds, Machine machine) {}
 
+  /** Rejects a file without the field {@code run}, whose runs could not be told apart. */
+  public IdleRow {
+    if (run < 1) {
+      throw new IllegalArgumentException("run must be at least 1, but is " + run);
+    }
+  }
+
   /**
    * Computes the rows of one node from the usage before and after.
    *

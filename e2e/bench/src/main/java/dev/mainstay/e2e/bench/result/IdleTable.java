@@ -52,8 +52,7 @@ public record IdleTable(List<IdleRow> rows) {
   double highestCpu() {
     return rows.stream()
         .filter(IdleRow::own)
-        .collect(
-            groupingBy(row -> Map.entry(row.run(), row.node()), summingDouble(IdleRow::cpuPercent)))
+        .collect(groupingBy(IdleTable::sample, summingDouble(IdleRow::cpuPercent)))
         .values()
         .stream()
         .reduce(0.0, Math::max);
@@ -67,9 +66,13 @@ public record IdleTable(List<IdleRow> rows) {
     return withRole(role).filter(selected).mapToDouble(value).sum() / samples(role);
   }
 
-  /** Each run gives each node one row for its kubelet. */
   private long samples(String role) {
-    return withRole(role).filter(row -> row.container().equals(IdleRow.KUBELET)).count();
+    return withRole(role).map(IdleTable::sample).distinct().count();
+  }
+
+  /** Identifies one node in one run. */
+  private static Map.Entry<Integer, String> sample(IdleRow row) {
+    return Map.entry(row.run(), row.node());
   }
 
   private Stream<IdleRow> withRole(String role) {

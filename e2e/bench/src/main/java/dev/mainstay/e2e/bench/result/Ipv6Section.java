@@ -22,7 +22,8 @@ public final class Ipv6Section {
       new Comparison(
           HEADING,
           List.of(MeasuredSystem.MAINSTAY_DUAL_STACK, MeasuredSystem.MAINSTAY_IPV6),
-          LINES.stream().map(Line::scenario).toList());
+          LINES.stream().map(Line::scenario).toList(),
+          _ -> 5);
 
   private static final String METHOD =
       """

@@ -69,7 +69,8 @@ public final class MaintenanceSection {
       new Comparison(
           HEADING,
           MeasuredSystem.WITH_CLIENTS,
-          LINES.stream().flatMap(line -> line.scenarios().stream()).toList());
+          LINES.stream().flatMap(line -> line.scenarios().stream()).toList(),
+          key -> List.of(THREE_DRAINS, UNSAFE_DRAIN).contains(key.scenario()) ? 1 : 3);
 
   private MaintenanceSection() {}
 

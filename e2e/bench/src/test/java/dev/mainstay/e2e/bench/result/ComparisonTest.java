@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,31 +36,33 @@ class ComparisonTest {
 
   static Stream<Arguments> sections() {
     return Stream.of(
-        Arguments.of(ClientsSection.COMPARISON, BenchFiles.CLIENTS, 10),
-        Arguments.of(Ipv6Section.COMPARISON, BenchFiles.CLIENTS, 4),
-        Arguments.of(MaintenanceSection.COMPARISON, BenchFiles.MAINTENANCE, 15));
+        Arguments.of(ClientsSection.COMPARISON, BenchFiles.CLIENTS, 10, 70),
+        Arguments.of(Ipv6Section.COMPARISON, BenchFiles.CLIENTS, 4, 20),
+        Arguments.of(MaintenanceSection.COMPARISON, BenchFiles.MAINTENANCE, 15, 33));
   }
 
   @ParameterizedTest
   @MethodSource("sections")
-  void sectionAndChartStayUntilEveryRowIsMeasured(Comparison section, String file, int rows)
-      throws IOException {
+  void sectionAndChartStayUntilEveryRowHasItsRuns(
+      Comparison section, String file, int rows, int runs) throws IOException {
     // Given
     Path page =
         Files.writeString(
             folder.resolve("page.md"), "\n" + section.heading() + "\n\n" + OLD + "\n");
     Path chart = Files.writeString(folder.resolve(ClientsChart.FILE), OLD);
     var files = new BenchFiles(folder);
-    var whole =
-        new FaultTable(
-            section.rows().stream()
-                .map(key -> FaultTableRow.of(key, "", Samples.HERE, List.of(RUN)))
-                .toList());
-    assertThat(whole.rows()).hasSize(rows);
+    List<RowKey> turns =
+        section.rows().stream()
+            .flatMap(key -> Collections.nCopies(section.runs().applyAsInt(key), key).stream())
+            .toList();
+    assertThat(section.rows()).hasSize(rows);
+    assertThat(turns).hasSize(runs);
 
     for (RowKey missing : section.rows()) {
       // When
-      files.write(file, whole.without(missing));
+      List<RowKey> oneLess = new ArrayList<>(turns);
+      oneLess.remove(missing);
+      files.write(file, table(oneLess));
       files.writePage(page);
 
       // Then
@@ -67,10 +71,18 @@ class ComparisonTest {
     }
 
     // When
-    files.write(file, whole);
+    files.write(file, table(turns));
     files.writePage(page);
 
     // Then
     assertThat(page).content().contains(section.heading() + "\n").doesNotContain(OLD);
+  }
+
+  private static FaultTable table(List<RowKey> turns) {
+    FaultTable table = FaultTable.EMPTY;
+    for (RowKey key : turns) {
+      table = table.with(key, "", Samples.HERE, RUN);
+    }
+    return table;
   }
 }

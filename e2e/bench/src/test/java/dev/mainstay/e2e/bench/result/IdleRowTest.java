@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.e2e.bench.result.IdleRow.Taken;
 import dev.mainstay.e2e.lab.LabException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class IdleRowTest {
   private static final Taken TAKEN = new Taken("2026-11-21", 300, 300, Samples.HERE.machine());
@@ -62,5 +66,18 @@ class IdleRowTest {
     assertThatThrownBy(() -> rows(usage(0, 1, names), usage(300, 2, names)))
         .isInstanceOf(LabException.class)
         .hasMessageContaining("must have values of [kube-apiserver, etcd, kubelet]");
+  }
+
+  @Test
+  void fileWithoutNumbersOfRunsIsRejected(@TempDir Path folder) throws IOException {
+    // Given
+    var files = new BenchFiles(folder);
+    files.write(IdleSectionTest.TABLE);
+    assertThat(files.idle()).isEqualTo(IdleSectionTest.TABLE);
+    Path file = folder.resolve("idle.json");
+    Files.writeString(file, Files.readString(file).replaceAll("\"run\" : \\d+,", ""));
+
+    // When, Then
+    assertThatThrownBy(files::idle).hasMessageEndingWith("is not of this version. Move it away.");
   }
 }
