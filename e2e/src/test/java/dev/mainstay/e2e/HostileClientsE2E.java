@@ -38,6 +38,7 @@ class HostileClientsE2E {
 
     // Then
     assertThat(effects).as(seen.summary()).isEmpty();
+    assertThat(seen.failed()).as(seen.summary()).isZero();
   }
 
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */

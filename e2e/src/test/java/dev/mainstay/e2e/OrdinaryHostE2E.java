@@ -99,13 +99,17 @@ class OrdinaryHostE2E {
       try {
         // When
         scene.cluster().faults().killProcess(holder, AGENT, "KILL");
-        shell(
-            scene,
-            holder,
-            """
-            crictl exec $(crictl ps -q --name '^keepalived$') sh -c '
-              for _ in $(seq $((8 * $(nproc)))); do timeout 60 sh -c "while :; do :; done" & done; wait'
-            """);
+        String exitCodes =
+            shell(
+                scene,
+                holder,
+                """
+                crictl exec $(crictl ps -q --name '^keepalived$') sh -c '
+                  for _ in $(seq $((8 * $(nproc)))); do
+                    (timeout 60 sh -c "while :; do :; done"; echo $?) &
+                  done; wait'
+                """);
+        assertThat(exitCodes.lines()).as("timeout has ended each loop").containsOnly("124");
       } finally {
         scene.cluster().faults().killProcess(holder, "^kubelet", "CONT");
       }

@@ -61,11 +61,12 @@ final class Scene implements AutoCloseable {
   }
 
   /**
-   * For faults that need the machine's CPU. Opens ten connections per second, because the TLS
-   * handshakes of the usual fifty can take more than half of a core.
+   * For faults that need the machine's CPU. Opens ten connections per second, with 5 s for each,
+   * because the TLS handshakes of the usual fifty can take more than half of a core.
    */
   static Scene lightlyProbed() {
-    return new Scene(SharedCluster.settled(), client -> client.every(Duration.ofMillis(100)));
+    return new Scene(
+        SharedCluster.settled(), client -> client.every(Duration.ofMillis(100)).patient());
   }
 
   /**
