@@ -79,7 +79,7 @@ public final class IdleMain {
         installAndMeasure(system, run);
       }
     }
-    files.writePage(Checkout.root().resolve("docs/benchmarks.md"));
+    files.writePage(Checkout.root().resolve("docs/benchmarks.md"), table);
     System.out.printf("%n%s%nFiles: %s%n", IdleSection.of(table), files.folder());
   }
 

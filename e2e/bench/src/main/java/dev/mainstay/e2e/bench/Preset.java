@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.BenchFiles;
+import dev.mainstay.e2e.bench.result.ClientsSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.Arrays;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The default number of runs for each row. */
-enum Preset {
+public enum Preset {
   /** For {@code make bench}: Mainstay with the profile of the sample, in half an hour. */
   QUICK,
   /** For {@code make bench-failover}: all systems, in several hours. */
@@ -23,7 +24,7 @@ enum Preset {
   MAINTENANCE;
 
   /** Returns the name of the file with the runs. */
-  String file() {
+  public String file() {
     return switch (this) {
       case QUICK, FAILOVER -> BenchFiles.FAILOVER;
       case CLIENTS -> BenchFiles.CLIENTS;
@@ -39,7 +40,7 @@ enum Preset {
     };
   }
 
-  SortedMap<RowKey, Integer> runs() {
+  public SortedMap<RowKey, Integer> runs() {
     SortedMap<RowKey, Integer> runs = new TreeMap<>();
     for (RowKey key : RowKey.all()) {
       int wanted = runs(key);
@@ -76,8 +77,7 @@ enum Preset {
     if (!key.scenario().withClients() || !MeasuredSystem.WITH_CLIENTS.contains(key.system())) {
       return 0;
     }
-    // Every third run also ends etcd's leader, so seven runs leave five in which it lives.
-    return key.system().competitor() ? 7 : 10;
+    return key.system().competitor() ? ClientsSection.RUNS : 10;
   }
 
   private static int maintenance(RowKey key) {

@@ -121,6 +121,11 @@ public record BenchFiles(Path folder) {
    * missing keeps its text, because it may come from another machine.
    */
   public void writePage(Path page) {
+    writePage(page, IdleTable.EMPTY);
+  }
+
+  /** Does the same, and also writes the section about idle nodes from these figures. */
+  public void writePage(Path page, IdleTable idle) {
     FaultTable clients = table(CLIENTS);
     try {
       String before = Files.exists(page) ? Files.readString(page) : "";
@@ -129,7 +134,7 @@ public record BenchFiles(Path folder) {
             .ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
       }
       String planned = MaintenanceSection.into(before, table(MAINTENANCE));
-      write(page, BenchmarksPage.of(planned, table(FAILOVER), throughput(), idle(), clients));
+      write(page, BenchmarksPage.of(planned, table(FAILOVER), throughput(), idle, clients));
     } catch (IOException e) {
       throw new LabException("cannot read " + page, e);
     }

@@ -15,12 +15,16 @@ import java.util.Set;
 /** Writes the page's section about real clients. Pure. */
 public final class ClientsSection {
   static final String HEADING = "## Real clients";
+
+  /** Every third run also ends etcd's leader, so seven runs leave five in which it lives. */
+  public static final int RUNS = 7;
+
   static final Comparison COMPARISON =
       new Comparison(
           HEADING,
           MeasuredSystem.WITH_CLIENTS,
           ClientRow.ALL.stream().map(ClientRow::scenario).toList(),
-          _ -> 7);
+          _ -> RUNS);
 
   private static final String METHOD =
       """

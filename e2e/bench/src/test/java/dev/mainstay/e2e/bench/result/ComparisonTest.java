@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.e2e.bench.Preset;
 import dev.mainstay.e2e.clients.Gap;
 import dev.mainstay.e2e.clients.Writes;
 import dev.mainstay.e2e.clients.Writes.Write;
@@ -36,15 +37,15 @@ class ComparisonTest {
 
   static Stream<Arguments> sections() {
     return Stream.of(
-        Arguments.of(ClientsSection.COMPARISON, BenchFiles.CLIENTS, 10, 70),
-        Arguments.of(Ipv6Section.COMPARISON, BenchFiles.CLIENTS, 4, 20),
-        Arguments.of(MaintenanceSection.COMPARISON, BenchFiles.MAINTENANCE, 15, 33));
+        Arguments.of(ClientsSection.COMPARISON, Preset.CLIENTS, 10, 70),
+        Arguments.of(Ipv6Section.COMPARISON, Preset.CLIENTS, 4, 20),
+        Arguments.of(MaintenanceSection.COMPARISON, Preset.MAINTENANCE, 15, 33));
   }
 
   @ParameterizedTest
   @MethodSource("sections")
   void sectionAndChartStayUntilEveryRowHasItsRuns(
-      Comparison section, String file, int rows, int runs) throws IOException {
+      Comparison section, Preset preset, int rows, int runs) throws IOException {
     // Given
     Path page =
         Files.writeString(
@@ -62,7 +63,7 @@ class ComparisonTest {
       // When
       List<RowKey> oneLess = new ArrayList<>(turns);
       oneLess.remove(missing);
-      files.write(file, table(oneLess));
+      files.write(preset.file(), table(oneLess));
       files.writePage(page);
 
       // Then
@@ -71,11 +72,22 @@ class ComparisonTest {
     }
 
     // When
-    files.write(file, table(turns));
+    files.write(preset.file(), table(turns));
     files.writePage(page);
 
     // Then
     assertThat(page).content().contains(section.heading() + "\n").doesNotContain(OLD);
+  }
+
+  @ParameterizedTest
+  @MethodSource("sections")
+  void defaultRunsAreEnoughForTheSection(Comparison section, Preset preset) {
+    assertThat(section.rows())
+        .allSatisfy(
+            key ->
+                assertThat(preset.runs().get(key))
+                    .as(key.label())
+                    .isGreaterThanOrEqualTo(section.runs().applyAsInt(key)));
   }
 
   private static FaultTable table(List<RowKey> turns) {

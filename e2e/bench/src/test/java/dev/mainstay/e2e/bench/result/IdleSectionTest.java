@@ -3,6 +3,8 @@ package dev.mainstay.e2e.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.result.IdleRow.Taken;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -146,6 +148,21 @@ class IdleSectionTest {
     // Then
     assertThat(table.rows()).hasSameSizeAs(TABLE.rows());
     assertThat(IdleSection.summary("kube-vip-manifest", table)).contains("0.35 % of a core");
+  }
+
+  @Test
+  void onlyTheIdleBenchmarkWritesTheSection(@TempDir Path folder) throws IOException {
+    // Given
+    var files = new BenchFiles(folder);
+    Path page = folder.resolve("page.md");
+    Files.writeString(folder.resolve("idle.json"), "of another version");
+
+    // When
+    files.writePage(page, TABLE);
+    files.writePage(page);
+
+    // Then
+    assertThat(page).content().endsWith(IdleSection.of(TABLE));
   }
 
   @Test
