@@ -43,7 +43,7 @@ class HostileClientsE2E {
 
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */
   private static OutageReport attacked(int port, Duration pause, List<String> effects) {
-    try (Scene scene = Scene.lightlyProbed()) {
+    try (Scene scene = Scene.lightlyProbed(Duration.ofSeconds(5))) {
       awaitLivenessProbes(scene);
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);

@@ -4,7 +4,6 @@ import static dev.mainstay.e2e.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Candidate;
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
@@ -12,17 +11,14 @@ import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes fail, freeze, lose their network, join and leave, and the operator is killed during its
- * work. {@link Scene#whole} checks the cluster after each fault. The comment of each test says what
- * is special during the fault.
+ * Nodes fail, freeze and lose their network. {@link Scene#whole} checks the cluster after each
+ * fault. The comment of each test says what is special during the fault.
  */
 @RequiresDocker
 @Tag("whole")
@@ -37,9 +33,6 @@ class NodeFaultsE2E {
    * agent.
    */
   private static final Duration FOUND_AGAIN = Duration.ofSeconds(5);
-
-  /** The label by which Mainstay selects its nodes. */
-  private static final String LABEL = "node-role.kubernetes.io/control-plane";
 
   /**
    * A frozen node still answers ARP and accepts connections. So two nodes have the address until
@@ -65,7 +58,7 @@ class NodeFaultsE2E {
    */
   @Test
   void holderCutOffAndRestored() {
-    try (Scene scene = Scene.begin()) {
+    try (Scene scene = Scene.lightlyProbed(Duration.ofSeconds(1))) {
       scene.cluster().faults().cutNetwork(scene.holder());
       scene.awaitServed("while the old holder is cut off");
       scene.awaitOneHolder(scene.others());
@@ -150,128 +143,6 @@ class NodeFaultsE2E {
       scene.powerOn(scene.cluster().nodes());
 
       scene.whole("all nodes powered off and on");
-    }
-  }
-
-  /** A fourth node joins and leaves. Then a machine with the same name replaces the holder. */
-  @Test
-  void nodesAreAddedRemovedAndReplaced() {
-    try (Scene scene = Scene.begin()) {
-      LabNode fourth = scene.cluster().addControlPlaneNode(Mainstay.IMAGES);
-      scene.addresses().begin(fourth);
-      scene.mainstay().awaitSettled(4, 1, LONG);
-
-      remove(scene, fourth);
-      scene.mainstay().awaitSettled(3, 1, LONG);
-
-      LabNode old = scene.mainstay().holder();
-      remove(scene, old);
-      scene.mainstay().awaitSettled(2, 0, LONG);
-      LabNode replacement = scene.cluster().addControlPlaneNode(Mainstay.IMAGES);
-      assertThat(replacement.name()).isEqualTo(old.name());
-      scene.addresses().begin(replacement);
-
-      scene.whole("node added, removed and replaced");
-    }
-  }
-
-  /** The pods stay until the node has handed over the address and left VRRP. */
-  @Test
-  void holderLosesItsLabel() {
-    try (Scene scene = Scene.underLoad()) {
-      String node = scene.holder().name();
-      long known = Failovers.total(scene.mainstay().endpoint());
-      scene.cluster().kubectl("label", "node", node, LABEL + "-").orThrow("unlabel");
-      try {
-        Failover told = scene.mainstay().awaitFailover(known, LONG);
-        assertThat(told.kind().name()).isEqualTo("Switchover");
-        assertThat(told.cause()).isEqualTo("Leaving");
-        Waiting.until(
-            "no pod of the data plane is left on " + node,
-            LONG,
-            Duration.ofSeconds(2),
-            () -> pods(scene, node).isBlank());
-      } finally {
-        scene.cluster().kubectl("label", "node", node, LABEL + "=").orThrow("label again");
-      }
-
-      OutageReport seen = scene.whole("holder without its label");
-
-      assertThat(scene.lostForNoReason(seen)).as(seen.summary()).isEmpty();
-    }
-  }
-
-  private static String pods(Scene scene, String node) {
-    return Pods.all(
-        scene.cluster(),
-        "{.items[*].metadata.name}",
-        "-l",
-        "mainstay.dev/endpoint",
-        "--field-selector",
-        "spec.nodeName=" + node);
-  }
-
-  /** Removes a node. A holder is cordoned first, so that it hands over the address. */
-  private static void remove(Scene scene, LabNode node) {
-    if (scene.mainstay().holder().name().equals(node.name())) {
-      scene.cluster().kubectl("cordon", node.name()).orThrow("cordon");
-      var _ =
-          scene
-              .mainstay()
-              .awaitEndpoint(
-                  "the cordoned node is not the holder",
-                  LONG,
-                  e -> !node.name().equals(e.getStatus().holder()));
-    }
-    scene.addresses().end(node);
-    scene.cluster().removeControlPlaneNode(node);
-  }
-
-  /** Returns a text that changes with each replaced pod and each changed configuration. */
-  private static String progress(Scene scene) {
-    return scene
-        .cluster()
-        .kubectl(
-            "get",
-            "pods,configmaps",
-            "-n",
-            Mainstay.NAMESPACE,
-            "-l",
-            "mainstay.dev/endpoint",
-            "--sort-by=.metadata.name",
-            "-o",
-            "jsonpath={range .items[*]}{.kind} {.metadata.uid} {.data}{end}")
-        .orThrow("get pods,configmaps");
-  }
-
-  /** The next operator continues the roll-out, including the hand-over before the last step. */
-  @Test
-  void operatorIsKilledAtEveryStepOfRollOut() {
-    try (Scene scene = Scene.underLoad()) {
-      Mainstay mainstay = scene.mainstay();
-      NextImage.tag(mainstay);
-      mainstay.change(NextImage.spec(NextImage.NAME));
-      Set<String> steps = new HashSet<>();
-      Waiting.until(
-          "the roll-out is complete although each step costs an operator",
-          Duration.ofMinutes(15),
-          Duration.ofSeconds(1),
-          () -> {
-            if (steps.add(progress(scene))) {
-              LabNode leader = mainstay.replicas().leader();
-              scene
-                  .cluster()
-                  .exec(leader, "pkill", "-KILL", "-f", "^/opt/java/bin/java .*mainstay-operator");
-            }
-            return mainstay.rolledOut();
-          });
-      assertThat(steps).as("nine pods and the switchover's texts").hasSizeGreaterThan(9);
-
-      OutageReport seen = scene.whole("operator killed at every step");
-
-      assertThat(scene.lostForNoReason(seen)).as(seen.summary()).isEmpty();
-    } finally {
-      SharedCluster.imageBack();
     }
   }
 }

@@ -61,12 +61,14 @@ final class Scene implements AutoCloseable {
   }
 
   /**
-   * For faults that need the machine's CPU. Opens ten connections per second, with 5 s for each,
+   * For faults that need the machine's CPU, or whose repair does. Opens ten connections per second,
    * because the TLS handshakes of the usual fifty can take more than half of a core.
+   *
+   * @param timeout of each request
    */
-  static Scene lightlyProbed() {
+  static Scene lightlyProbed(Duration timeout) {
     return new Scene(
-        SharedCluster.settled(), client -> client.every(Duration.ofMillis(100)).patient());
+        SharedCluster.settled(), client -> client.every(Duration.ofMillis(100)).timeout(timeout));
   }
 
   /**
