@@ -11,6 +11,7 @@ import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.ClientsSection;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
+import dev.mainstay.e2e.bench.result.IdleTable;
 import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.MaintenanceSection;
@@ -36,8 +37,8 @@ public final class BenchMain {
   private static final String NAME = "bench";
 
   private final BenchOptions options;
-  private final BenchFiles files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
-  private final Path page = Checkout.root().resolve("docs/benchmarks.md");
+  private final BenchFiles files;
+  private final Path page;
   private final Machine machine = Machine.now();
   private final Map<MeasuredSystem, Current> current = new EnumMap<>(MeasuredSystem.class);
   private final long started = System.nanoTime();
@@ -45,8 +46,10 @@ public final class BenchMain {
   private final String file;
   private FaultTable table;
 
-  private BenchMain(BenchOptions options) {
+  BenchMain(BenchOptions options, Path checkout) {
     this.options = options;
+    this.files = new BenchFiles(checkout.resolve("e2e/target/bench"));
+    this.page = checkout.resolve("docs/benchmarks.md");
     this.clients = options.preset() == Preset.CLIENTS || options.preset() == Preset.MAINTENANCE;
     this.file = options.preset().file();
     this.table = files.table(file);
@@ -64,7 +67,7 @@ public final class BenchMain {
     }
     int code = 0;
     try {
-      new BenchMain(options).run();
+      new BenchMain(options, Checkout.root()).run();
     } catch (LabException e) {
       System.err.println("\nThe bench FAILED: " + e.getMessage());
       System.err.println("What was measured is kept; the same call goes on from there.");
@@ -73,12 +76,12 @@ public final class BenchMain {
     System.exit(code);
   }
 
-  private void run() {
+  void run() {
     if (!options.render()) {
       measure();
     }
     if (options.render() || options.preset() != Preset.QUICK) {
-      files.writePage(page);
+      files.writePage(page, options.render() ? files.idle() : IdleTable.EMPTY);
       System.out.printf(
           "Page: %s. A comparison is replaced only when all its rows have enough runs.%n", page);
     }

@@ -151,7 +151,7 @@ class IdleSectionTest {
   }
 
   @Test
-  void onlyTheIdleBenchmarkWritesTheSection(@TempDir Path folder) throws IOException {
+  void otherBenchmarksLeaveTheSectionAlone(@TempDir Path folder) throws IOException {
     // Given
     var files = new BenchFiles(folder);
     Path page = folder.resolve("page.md");
