@@ -125,7 +125,8 @@ class NodeChangesE2E {
       Set<String> steps = new HashSet<>();
       Waiting.until(
           "the roll-out is complete although each step costs an operator",
-          Duration.ofMinutes(15),
+          // Each step waits for a new leader. On two cores, all of them take up to 13 minutes.
+          Duration.ofMinutes(25),
           Duration.ofSeconds(1),
           () -> {
             if (steps.add(progress(scene))) {
