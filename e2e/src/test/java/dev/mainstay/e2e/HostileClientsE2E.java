@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.e2e.lab.HostileClients;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
@@ -43,7 +44,7 @@ class HostileClientsE2E {
 
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */
   private static OutageReport attacked(int port, Duration pause, List<String> effects) {
-    try (Scene scene = Scene.lightlyProbed(Duration.ofSeconds(5))) {
+    try (Scene scene = Scene.lightlyProbed(OutageProbe.Builder::patient)) {
       awaitLivenessProbes(scene);
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);

@@ -58,7 +58,7 @@ class NodeFaultsE2E {
    */
   @Test
   void holderCutOffAndRestored() {
-    try (Scene scene = Scene.lightlyProbed(Duration.ofSeconds(1))) {
+    try (Scene scene = Scene.lightlyProbed()) {
       scene.cluster().faults().cutNetwork(scene.holder());
       scene.awaitServed("while the old holder is cut off");
       scene.awaitOneHolder(scene.others());

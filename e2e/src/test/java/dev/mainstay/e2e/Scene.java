@@ -63,12 +63,15 @@ final class Scene implements AutoCloseable {
   /**
    * For faults that need the machine's CPU, or whose repair does. Opens ten connections per second,
    * because the TLS handshakes of the usual fifty can take more than half of a core.
-   *
-   * @param timeout of each request
    */
-  static Scene lightlyProbed(Duration timeout) {
+  static Scene lightlyProbed() {
+    return lightlyProbed(UnaryOperator.identity());
+  }
+
+  /** The same with more settings for the probe. */
+  static Scene lightlyProbed(UnaryOperator<OutageProbe.Builder> settings) {
     return new Scene(
-        SharedCluster.settled(), client -> client.every(Duration.ofMillis(100)).timeout(timeout));
+        SharedCluster.settled(), client -> settings.apply(client.every(Duration.ofMillis(100))));
   }
 
   /**
