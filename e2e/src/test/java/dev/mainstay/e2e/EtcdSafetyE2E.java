@@ -80,8 +80,7 @@ class EtcdSafetyE2E {
       StaticPods.addFlags(
           cluster, node, "etcd", "--listen-client-http-urls=https://127.0.0.1:2382");
     }
-    await("the restarts count", s -> !s.at("/disruption/allowed").asBoolean());
-    mainstay.awaitSafe(SharedCluster.LONG);
+    awaitSafeAgainAfterRestartOn(cluster.nodes().getLast());
     LabNode any = cluster.nodes().getFirst();
     String curl =
         "cd /etc/kubernetes/pki/etcd; curl -sf -m 3 --cacert ca.crt --cert healthcheck-client.crt"
@@ -91,6 +90,19 @@ class EtcdSafetyE2E {
 
     // When, Then
     assertBrokenLinkIsNamed();
+  }
+
+  /** The unsafe time may be over already: an API server can need a minute to find etcd again. */
+  private void awaitSafeAgainAfterRestartOn(LabNode node) {
+    String age = cluster.exec(node, "ps", "-C", "etcd", "-o", "etimes=").orThrow("ps");
+    Instant restarted = Instant.now().minusSeconds(Long.parseLong(age.strip()));
+    mainstay.awaitEtcd(
+        "the nodes have become safe after " + restarted,
+        SharedCluster.LONG,
+        s ->
+            s.at("/disruption/allowed").asBoolean()
+                && Instant.parse(Conditions.find(s, ANSWER).path("lastTransitionTime").asText())
+                    .isAfter(restarted));
   }
 
   private void assertBrokenLinkIsNamed() {
