@@ -56,6 +56,7 @@ class EtcdFaultsE2E {
       System.out.println("lost member shown after " + mainstay.awaitTolerance(0, LONG));
 
       // Then
+      assertThat(cluster.liveControlPlaneNode()).as("the node that tests ask").isNotEqualTo(victim);
       JsonNode status = mainstay.etcd().path("status");
       assertThat(status.path("quorumText").asText()).isEqualTo("2/3");
       cluster

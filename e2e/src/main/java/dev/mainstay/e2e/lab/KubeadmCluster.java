@@ -195,16 +195,24 @@ public final class KubeadmCluster {
   /**
    * Returns the first control-plane node that runs and whose API server answers a request. An open
    * port is not enough, because a frozen node still accepts connections.
+   *
+   * <p>An API server without its etcd member is the last choice. It fails {@code /livez} and still
+   * answers {@code /version}, but each request for an object hangs for a minute.
    */
   public LabNode liveControlPlaneNode() {
-    return controlPlaneNodes().stream()
-        .filter(n -> LabDocker.running(n.containerId()) && answers(n.address()))
-        .findFirst()
+    return firstThatAnswers("/livez")
+        .or(() -> firstThatAnswers("/version"))
         .orElseThrow(() -> new LabException("no API server of cluster " + name + " answers"));
   }
 
-  private boolean answers(String address) {
-    try (var attempt = new HttpAttempt(address, setup.apiPort(), true, "/version", ANSWER_LIMIT)) {
+  private Optional<LabNode> firstThatAnswers(String path) {
+    return controlPlaneNodes().stream()
+        .filter(n -> LabDocker.running(n.containerId()) && answers(n.address(), path))
+        .findFirst();
+  }
+
+  private boolean answers(String address, String path) {
+    try (var attempt = new HttpAttempt(address, setup.apiPort(), true, path, ANSWER_LIMIT)) {
       return attempt.run() == null;
     }
   }
