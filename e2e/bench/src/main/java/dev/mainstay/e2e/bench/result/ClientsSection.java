@@ -29,7 +29,8 @@ public final class ClientsSection {
   private static final String METHOD =
       """
       The clients run on a worker. Each system gets a new cluster. A node that loses its power first loses its network, so
-      it closes no connection.
+      it closes no connection. Nodes, clients and probe share the machine's cores. They can use up two cores, and then a
+      client's time to reconnect depends on the machine's speed.
 
       - A **watch** has a connection of client-go (`kubectl proxy`) to the virtual IP, from the worker's host or from a
         masqueraded pod. Its ConfigMap changes ten times a second, and its time is the longest time without an event.
@@ -38,10 +39,11 @@ public final class ClientsSection {
         old holder has lost the address.
       - A run has three or four watches of each kind, and counts the slowest. At least one is connected to the API server
         of the faulty node, unless the system sends all clients to the holder.
-      - **Requests** are four writes a second on such a connection. The stopped etcd member is the holder's.
+      - **Requests** are four writes a second on such a connection. The stopped etcd member is the holder's. Mainstay has an
+        `EtcdTopology`, so it [does not wait for the health check](failover.md#an-etcd-member-that-stops).
       - The pod and the Service are created right after the fault. Their times include the usual work of the **kubelet**
-        and of **kube-proxy**, which both use the virtual IP. If etcd's leader dies, creating the Service can take 7 s: the
-        API server holds the lock of its address allocator until the write to the dead leader times out.
+        and of **kube-proxy**, which both use the virtual IP. If etcd's leader dies, creating the Service can take 7 s or more:
+        the API server holds the lock of its address allocator until the write to the dead leader times out.
       - All changes go directly to an API server that the fault leaves alone. **etcd accepts writes** is the time until
         the first of them succeeds, or a longer pause after it.
       - A run ends when all clients work again, or after %d s.
