@@ -1,5 +1,6 @@
 package dev.mainstay.e2e.lab;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -53,12 +54,22 @@ public final class Waiting {
                 .formatted(
                     limit.toSeconds(),
                     what,
-                    last == null ? "nothing" : Serialization.asYaml(last),
+                    last == null ? "nothing" : yaml(last),
                     failure == null ? "" : "\nlast failure: " + failure.getMessage()),
             failure);
       }
       sleep(poll);
     }
+  }
+
+  /** Leaves out a resource's managed fields, which would push its status out of a log's excerpt. */
+  private static String yaml(Object seen) {
+    if (seen instanceof HasMetadata resource) {
+      HasMetadata copy = Serialization.clone(resource);
+      copy.getMetadata().setManagedFields(null);
+      return Serialization.asYaml(copy);
+    }
+    return Serialization.asYaml(seen);
   }
 
   /** Sleeps. If the thread is interrupted, it throws a LabException. */

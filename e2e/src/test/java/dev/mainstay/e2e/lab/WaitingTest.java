@@ -3,6 +3,8 @@ package dev.mainstay.e2e.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -72,6 +74,25 @@ class WaitingTest {
         .isInstanceOf(LabException.class)
         .hasMessageContaining("last seen: nothing")
         .hasMessageContaining("last failure: page /status on cp-1 ended with status 28");
+  }
+
+  @Test
+  void timeoutMessageLeavesOutManagedFields() {
+    // Given
+    var endpoint = new ControlPlaneEndpoint();
+    endpoint.setMetadata(
+        new ObjectMetaBuilder()
+            .withName("main")
+            .addNewManagedField()
+            .withManager("kubectl")
+            .endManagedField()
+            .build());
+
+    // When, Then
+    assertThatThrownBy(
+            () -> Waiting.untilSeen("it is ready", Duration.ZERO, POLL, () -> endpoint, _ -> false))
+        .hasMessageContaining("name: \"main\"")
+        .hasMessageNotContaining("managedFields");
   }
 
   private static String timedOut() {
