@@ -113,7 +113,8 @@ class DualStackE2E {
     LabNode target = cluster.others(ipv6.holder()).getFirst();
     Instant before = Instant.now();
 
-    try (OutageProbe probe = Ipv6Address.patientClient(ipv6.address())) {
+    try (var _ = RealTime.operator(cluster, cluster.controlPlaneNodes());
+        OutageProbe probe = Ipv6Address.patientClient(ipv6.address())) {
       // When
       mainstay.requestSwitchover(target);
 

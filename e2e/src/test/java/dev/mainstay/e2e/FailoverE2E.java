@@ -114,15 +114,15 @@ class FailoverE2E {
 
     // Then
     assertThat(isClose(seen, told.get()))
-        .as("resource: %d ms; probe: %s", told.get().outageMillis(), seen.summary())
+        .as("resource: %s; probe: %s, lead %d ms", told.get(), seen.summary(), seen.leadMillis())
         .isTrue();
   }
 
   /**
    * Whether both outages differ by at most 20 % or 50 ms, whichever is more. The probe's outage
    * starts with a request that the holder could not answer any more. So it may start earlier than
-   * the fault by the time that an answer takes. It is also uncertain by the time that the probe was
-   * late.
+   * the fault by {@link OutageReport#leadMillis}. It is also uncertain by the time that the probe
+   * was late.
    */
   private static boolean isClose(OutageReport seen, Failover told) {
     if (told.outageMillis() == null) {
@@ -131,7 +131,7 @@ class FailoverE2E {
     long longest = seen.longestOutageMillis();
     long allowed = OutageReport.allowedErrorMillis(longest) + seen.maxLatenessMillis();
     long more = longest - told.outageMillis();
-    return -allowed <= more && more <= allowed + seen.medianMillis();
+    return -allowed <= more && more <= allowed + seen.leadMillis();
   }
 
   /**
@@ -143,7 +143,8 @@ class FailoverE2E {
     long known = Failovers.total(mainstay.endpoint());
     AddressWatch addresses = AddressWatch.start(cluster, mainstay.virtualIp());
     OutageReport seen;
-    try (OutageProbe probe = probe()) {
+    try (var _ = RealTime.operator(cluster, cluster.others(holder));
+        OutageProbe probe = probe()) {
       addresses.gone(holder, cluster.faults().killNode(holder));
       // We call kubectl only after the failover, because until then the nodes need the CPU.
       probe.awaitQuiet(Duration.ofSeconds(3), Duration.ofMinutes(1));

@@ -49,8 +49,8 @@ class HostileClientsE2E {
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);
       long moves = Failovers.total(scene.mainstay().endpoint());
-      scheduleHaproxy(scene, "--rr", 1);
-      try (var _ = HostileClients.begin(scene.holder().address(), port, 500, pause)) {
+      try (var _ = RealTime.haproxy(scene.cluster(), scene.holder());
+          var _ = HostileClients.begin(scene.holder().address(), port, 500, pause)) {
         for (int second = 0; second < ATTACK.toSeconds(); second++) {
           Waiting.sleep(Duration.ofSeconds(1));
           ControlPlaneEndpoint now = scene.mainstay().endpoint();
@@ -61,8 +61,6 @@ class HostileClientsE2E {
               .filter(node -> node.lastSeen() != null)
               .forEach(node -> effects.add(node.name() + " gives no status"));
         }
-      } finally {
-        scheduleHaproxy(scene, "--other", 0);
       }
       OutageReport seen = scene.whole("hostile clients of port " + port);
       expectSame(effects, "restarts", restarts, restarts(scene));
@@ -70,15 +68,6 @@ class HostileClientsE2E {
       expectSame(effects, "moves", moves, Failovers.total(scene.mainstay().endpoint()));
       return seen;
     }
-  }
-
-  /**
-   * Three nodes and the clients share this machine, and can use up two cores. HAProxy would then
-   * get less CPU than it requests. In real time, it runs as on a node that has a free core.
-   */
-  private static void scheduleHaproxy(Scene scene, String policy, int priority) {
-    String script = "pgrep -x haproxy | xargs -n1 chrt -a %s -p %d".formatted(policy, priority);
-    scene.cluster().exec(scene.holder(), "sh", "-c", script).orThrow(script);
   }
 
   /** The kubelet does not probe an agent in its first minute. */

@@ -50,11 +50,13 @@ record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
 
   /** Starts a client that needs little CPU, and does not mind a busy machine. */
   static OutageProbe patientClient(String address) {
+    return lightProbe(address).patient().start();
+  }
+
+  private static OutageProbe.Builder lightProbe(String address) {
     return OutageProbe.to(address, Mainstay.PORT)
         .every(Duration.ofMillis(50))
-        .patient()
-        .calmLimit(CALM_LIMIT)
-        .start();
+        .calmLimit(CALM_LIMIT);
   }
 
   /** Asserts that all failed requests were in flight at the same moment, as in a planned move. */
@@ -123,8 +125,9 @@ record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
     // The last node has the lowest priority, so its client is not on the next holder.
     LabNode client = others.getLast();
     Instant before;
-    try (var clients = RealClients.on(cluster(), client, address, Mainstay.PORT, client);
-        OutageProbe probe = OutageProbe.to(address, Mainstay.PORT).calmLimit(CALM_LIMIT).start()) {
+    try (var _ = RealTime.operator(cluster(), others);
+        var clients = RealClients.on(cluster(), client, address, Mainstay.PORT, client);
+        OutageProbe probe = lightProbe(address).start()) {
       Watch watch = clients.quietWatch(clients.connect(Route.HOST));
       clients.awaitSteady();
 

@@ -33,6 +33,17 @@ import org.jspecify.annotations.Nullable;
  * full handshake.
  */
 final class HttpAttempt implements AutoCloseable {
+  /** The kernel repeats a lost SYN after about a second. */
+  private static final Duration FIRST_SYN = Duration.ofMillis(900);
+
+  /**
+   * How an attempt ended.
+   *
+   * @param failure null if it succeeded
+   * @param connected whether the server accepted the first SYN
+   */
+  record Result(@Nullable Failure failure, boolean connected) {}
+
   private final InetSocketAddress address;
   private final byte[] request;
   private final Duration timeout;
@@ -53,10 +64,12 @@ final class HttpAttempt implements AutoCloseable {
   }
 
   /**
-   * Returns null if the answer was 200 within the time-out, or 401: the request is anonymous, and
-   * some API servers refuse that.
+   * Succeeds if the answer was 200 within the time-out, or 401: the request is anonymous, and some
+   * API servers refuse that.
    */
-  @Nullable Failure run() {
+  Result run() {
+    long began = System.nanoTime();
+    boolean connected = false;
     var expired = new AtomicBoolean();
     try (var socket = new Socket()) {
       var deadline =
@@ -68,18 +81,19 @@ final class HttpAttempt implements AutoCloseable {
               timeout.toMillis(),
               TimeUnit.MILLISECONDS);
       try {
-        return exchange(socket);
+        socket.setTcpNoDelay(true);
+        socket.connect(address, Math.toIntExact(timeout.toMillis()));
+        connected = System.nanoTime() - began < FIRST_SYN.toNanos();
+        return new Result(exchange(socket), connected);
       } finally {
         deadline.cancel(false);
       }
     } catch (IOException e) {
-      return expired.get() ? Failure.TIMEOUT : kind(e);
+      return new Result(expired.get() ? Failure.TIMEOUT : kind(e), connected);
     }
   }
 
   private @Nullable Failure exchange(Socket socket) throws IOException {
-    socket.setTcpNoDelay(true);
-    socket.connect(address, Math.toIntExact(timeout.toMillis()));
     if (tls == null) {
       return ask(socket);
     }

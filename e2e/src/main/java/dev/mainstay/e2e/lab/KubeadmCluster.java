@@ -213,7 +213,7 @@ public final class KubeadmCluster {
 
   private boolean answers(String address, String path) {
     try (var attempt = new HttpAttempt(address, setup.apiPort(), true, path, ANSWER_LIMIT)) {
-      return attempt.run() == null;
+      return attempt.run().failure() == null;
     }
   }
 

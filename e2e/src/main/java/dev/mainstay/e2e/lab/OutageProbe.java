@@ -1,7 +1,6 @@
 package dev.mainstay.e2e.lab;
 
 import dev.mainstay.e2e.lab.OutageReport.Attempt;
-import dev.mainstay.e2e.lab.OutageReport.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -149,7 +148,7 @@ public final class OutageProbe implements AutoCloseable {
       // more and more of them would wait on a busy machine.
       long end = System.nanoTime() + WARM_UP_LIMIT.toNanos();
       for (int good = 0; good < WARM_UP_ATTEMPTS; ) {
-        if (attempt.run() == null) {
+        if (attempt.run().failure() == null) {
           good++;
         } else {
           good = 0;
@@ -208,15 +207,15 @@ public final class OutageProbe implements AutoCloseable {
     if (!open.tryAcquire()) {
       return;
     }
-    @Nullable Failure failure = target.run();
+    HttpAttempt.Result result = target.run();
     open.release();
     if (!counts) {
-      boolean calm = failure == null && began - plannedNanos < ON_TIME_NANOS;
+      boolean calm = result.failure() == null && began - plannedNanos < ON_TIME_NANOS;
       var _ = calmAttempts.updateAndGet(n -> calm ? n + 1 : 0);
       return;
     }
-    Attempt ended =
-        new Attempt(start, Duration.ofNanos(System.nanoTime() - began), failure).within(timeout);
+    Duration took = Duration.ofNanos(System.nanoTime() - began);
+    Attempt ended = new Attempt(start, took, result.failure(), result.connected()).within(timeout);
     if (ended.failure() != null) {
       lastFailure = Instant.now();
     }

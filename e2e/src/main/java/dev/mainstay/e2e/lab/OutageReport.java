@@ -64,15 +64,17 @@ public record OutageReport(
    * @param start time just before the connection was opened
    * @param took time until the answer or the failure
    * @param failure null if the attempt succeeded
+   * @param connected whether the server accepted the first SYN
    */
-  public record Attempt(Instant start, Duration took, @Nullable Failure failure) {
+  public record Attempt(
+      Instant start, Duration took, @Nullable Failure failure, boolean connected) {
     /**
      * Counts an answer after the limit as a time-out. The kernel repeats a lost SYN after a second.
      * If the thread that ends the attempt is late then, a success would split an outage in two.
      */
     Attempt within(Duration limit) {
       return failure == null && took.compareTo(limit) >= 0
-          ? new Attempt(start, took, Failure.TIMEOUT)
+          ? new Attempt(start, took, Failure.TIMEOUT, connected)
           : this;
     }
   }
@@ -144,6 +146,28 @@ public record OutageReport(
   /** Returns the length of the longest outage in milliseconds, 0 if there was none. */
   public long longestOutageMillis() {
     return outages.stream().mapToLong(Outage::millis).max().orElse(0);
+  }
+
+  /**
+   * Returns for how many milliseconds the longest outage had lasted when the first connection was
+   * not accepted; 0 if all were. A server that dies also loses the requests that it has not
+   * answered yet, so their outage starts before the fault.
+   */
+  public long leadMillis() {
+    return outages.stream()
+        .max(Comparator.comparingLong(Outage::millis))
+        .map(this::leadMillis)
+        .orElse(0L);
+  }
+
+  private long leadMillis(Outage outage) {
+    return failures.stream()
+        .filter(attempt -> !attempt.connected())
+        .map(Attempt::start)
+        .filter(start -> !start.isBefore(outage.start()) && !start.isAfter(outage.end()))
+        .mapToLong(start -> Duration.between(outage.start(), start).toMillis())
+        .findFirst()
+        .orElse(0);
   }
 
   /**

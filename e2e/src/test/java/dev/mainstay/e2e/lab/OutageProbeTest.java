@@ -86,6 +86,7 @@ class OutageProbeTest {
       // Then
       assertThat(quiet).isTrue();
       assertThat(report.failuresByKind()).containsKey(Failure.REFUSED);
+      assertThat(report.failures()).noneMatch(a -> a.failure() == Failure.REFUSED && a.connected());
       assertThat(report.longestOutageMillis()).isGreaterThanOrEqualTo(250);
       assertThat(report.outages().getLast().over()).isTrue();
     }
@@ -103,6 +104,7 @@ class OutageProbeTest {
 
       // Then
       assertThat(report.failuresByKind()).containsOnlyKeys(Failure.TIMEOUT);
+      assertThat(report.failures()).anyMatch(OutageReport.Attempt::connected);
       // The probe starts new attempts while earlier ones are still waiting.
       assertThat(report.failed()).isGreaterThan(10);
       assertThat(report.outages()).singleElement().matches(outage -> !outage.over());

@@ -29,10 +29,10 @@ class OutageReportTest {
     Instant start = Instant.EPOCH;
     List<Attempt> attempts =
         List.of(
-            new Attempt(start, limit, Failure.TIMEOUT),
-            new Attempt(start.plusMillis(20), limit.plusMillis(9), null),
-            new Attempt(start.plusMillis(40), limit, Failure.TIMEOUT),
-            new Attempt(start.plusMillis(60), limit.minusMillis(1), null));
+            new Attempt(start, limit, Failure.TIMEOUT, false),
+            new Attempt(start.plusMillis(20), limit.plusMillis(9), null, false),
+            new Attempt(start.plusMillis(40), limit, Failure.TIMEOUT, false),
+            new Attempt(start.plusMillis(60), limit.minusMillis(1), null, true));
 
     // When
     OutageReport report = OutageReport.of(attempts.stream().map(a -> a.within(limit)).toList(), 0);
@@ -85,7 +85,8 @@ class OutageReportTest {
     // Given
     Instant move = BEGIN.plusSeconds(1);
     var failed =
-        new Attempt(move.plusMillis(began), Duration.ofMillis((long) ended - began), Failure.RESET);
+        new Attempt(
+            move.plusMillis(began), Duration.ofMillis((long) ended - began), Failure.RESET, true);
 
     // When
     OutageReport report = OutageReport.of(List.of(failed), late);
@@ -93,6 +94,25 @@ class OutageReportTest {
     // Then
     assertThat(report.notInHandAt(List.of(move)).isEmpty()).isEqualTo(inHand);
     assertThat(report.notInHandAt(List.of())).containsExactly(failed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          ATTEMPTS,   LEAD MS
+          ......,     0
+          .xxx.,      0
+          .cccxx.,    60
+          .cxcxc.,    20
+          .xxccc.,    0
+          .c.ccxx.,   40
+          .x.ccc.x.,  0
+          .ccx,       40
+          """)
+  void leadEndsWithFirstConnectionThatIsNotAccepted(String attempts, long lead) {
+    assertThat(OutageReport.of(attempts(attempts), 0).leadMillis()).isEqualTo(lead);
   }
 
   @RepeatedTest(20)
@@ -110,6 +130,7 @@ class OutageReportTest {
         .isEqualTo("40+40 100+20 160+40!");
   }
 
+  /** '.' succeeds, 'x' gets no connection, and 'c' gets a connection but no answer. */
   private static List<Attempt> attempts(String marks) {
     List<Attempt> attempts = new ArrayList<>();
     for (int i = 0; i < marks.length(); i++) {
@@ -117,7 +138,8 @@ class OutageReportTest {
           new Attempt(
               BEGIN.plusMillis((long) i * PACE_MILLIS),
               Duration.ofMillis(1),
-              marks.charAt(i) == 'x' ? Failure.TIMEOUT : null));
+              marks.charAt(i) == '.' ? null : Failure.TIMEOUT,
+              marks.charAt(i) != 'x'));
     }
     return attempts;
   }

@@ -18,7 +18,8 @@ class FaultRunTest {
   private static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
 
   private static Attempt attempt(int afterMillis, Failure failure) {
-    return new Attempt(START.plusMillis(afterMillis), Duration.ofMillis(1), failure);
+    return new Attempt(
+        START.plusMillis(afterMillis), Duration.ofMillis(1), failure, failure == null);
   }
 
   private static FaultRun late(long millis) {
