@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -94,6 +95,21 @@ class KubeGuardObjectsTest {
                 true,
                 new PodState(uid(GUARD), "Running", false),
                 new PodState(uid(DETECTOR), "Pending", false)));
+  }
+
+  @Test
+  void objectsOfTheLastReleaseAreFound() throws IOException {
+    // Given
+    for (String file : List.of("budget.yaml", "guard.yaml")) {
+      client
+          .resource(Files.readString(Path.of("../golden/released/formats/objects", file)))
+          .create();
+    }
+
+    // When, Then
+    assertThat(objects.list().values())
+        .containsExactly(
+            new NodeGuard("cp-1", true, new PodState(uid(GUARD), "Pending", false), null));
   }
 
   @Test
