@@ -61,6 +61,7 @@ public final class SnapshotBuilder {
   private final List<Node> others = new ArrayList<>();
   private final Map<String, NodeSight> sights = new TreeMap<>();
   private final Map<IpAddress, AddressView> answers = new TreeMap<>();
+  private final List<IpAddress> apiServers = new ArrayList<>();
   private final List<Other> older = new ArrayList<>();
   private final List<Pod> pods = new ArrayList<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();
@@ -140,6 +141,12 @@ public final class SnapshotBuilder {
     others.add(
         new Node(
             name, Map.of(), Optional.of(ip(address)), List.of(address), List.of(), false, true));
+    return this;
+  }
+
+  /** An address in the Service {@code kubernetes}. */
+  public SnapshotBuilder apiServer(String address) {
+    apiServers.add(ip(address));
     return this;
   }
 
@@ -333,6 +340,7 @@ public final class SnapshotBuilder {
         new Snapshot.Cluster(
             Stream.concat(nodes.values().stream(), others.stream()).toList(),
             6443,
+            apiServers,
             serviceRanges,
             older,
             servers,

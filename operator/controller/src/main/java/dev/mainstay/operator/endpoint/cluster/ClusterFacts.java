@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.cluster;
 import dev.mainstay.operator.endpoint.service.KeptPort;
 import dev.mainstay.operator.endpoint.service.Slice;
 import dev.mainstay.operator.kube.ServiceRanges;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,21 +29,24 @@ public final class ClusterFacts {
     this.nanos = nanos;
   }
 
-  record Facts(int apiPort, List<IpPrefix> serviceRanges) {}
+  record Facts(int apiPort, List<IpAddress> apiServers, List<IpPrefix> serviceRanges) {}
 
   /** Throws if they cannot be read. */
   synchronized Facts now(Supplier<Optional<KeptPort>> kept) {
     Facts known = facts;
     if (known == null || nanos.getAsLong() - readAt > KEPT.toNanos()) {
-      known = new Facts(apiPort(kept.get()), ServiceRanges.read(client));
+      Optional<KeptPort> port = kept.get();
+      Slice slice = ServiceStore.named(client, Slice.MAIN).orElse(Slice.MISSING);
+      List<IpAddress> servers = slice.virtual() ? List.of() : slice.to().addresses();
+      known = new Facts(apiPort(slice, port), servers, ServiceRanges.read(client));
       facts = known;
       readAt = nanos.getAsLong();
     }
     return known;
   }
 
-  private int apiPort(Optional<KeptPort> kept) {
-    return KeptPort.apiPort(ServiceStore.named(client, Slice.MAIN).orElse(Slice.MISSING), kept)
+  private int apiPort(Slice slice, Optional<KeptPort> kept) {
+    return KeptPort.apiPort(slice, kept)
         .or(() -> Optional.ofNullable(facts).map(Facts::apiPort))
         .or(this::targetPort)
         .orElseThrow(

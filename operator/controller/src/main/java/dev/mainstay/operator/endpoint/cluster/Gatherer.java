@@ -186,6 +186,7 @@ public final class Gatherer {
         new Snapshot.Cluster(
             all,
             facts.apiPort(),
+            facts.apiServers(),
             facts.serviceRanges(),
             Precedence.older(endpoint, sources),
             servers,

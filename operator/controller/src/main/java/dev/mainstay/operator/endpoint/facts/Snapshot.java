@@ -89,6 +89,7 @@ public record Snapshot(
    *
    * @param nodes every Node, selected or not
    * @param apiPort port of the API servers
+   * @param apiServers those in the Service {@code kubernetes}; none if that leads to a virtual IP
    * @param serviceRanges CIDRs of Services; empty if the cluster does not tell
    * @param older endpoints that win where this one wants the same, the oldest first
    * @param servers API servers that the cluster's own ConfigMaps name
@@ -97,6 +98,7 @@ public record Snapshot(
   public record Cluster(
       List<Node> nodes,
       int apiPort,
+      List<IpAddress> apiServers,
       List<IpPrefix> serviceRanges,
       List<Other> older,
       List<NamedServer> servers,

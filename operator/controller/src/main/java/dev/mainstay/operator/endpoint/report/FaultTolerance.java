@@ -157,14 +157,16 @@ public final class FaultTolerance implements AddressSurvival {
       return new Line(
           Truth.FALSE,
           EndpointReason.ONLY_ONE_NODE,
-          "There is one control-plane node; three survive the loss of one.");
+          "There is one control-plane node; three survive the loss of one. "
+              + MissingLabel.orElse(seen, "Add two nodes."));
     }
     if (seen.nodes().size() == 2) {
       return new Line(
           Truth.FALSE,
           EndpointReason.EVEN_NODE_COUNT,
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
-              + " loses its quorum with either. Add a third node.");
+              + " loses its quorum with either. "
+              + MissingLabel.orElse(seen, "Add a third node."));
     }
     if (reports.values().stream().noneMatch(FaultTolerance::mayHoldAny)) {
       return new Line(
@@ -205,8 +207,11 @@ public final class FaultTolerance implements AddressSurvival {
     }
     String even =
         seen.nodes().size() % 2 == 0
-            ? " %d nodes tolerate no more etcd failures than %d; an odd number is better."
-                .formatted(seen.nodes().size(), seen.nodes().size() - 1)
+            ? " "
+                + MissingLabel.orElse(
+                    seen,
+                    "%d nodes tolerate no more etcd failures than %d; an odd number is better."
+                        .formatted(seen.nodes().size(), seen.nodes().size() - 1))
             : "";
     String etcd =
         up < seen.backends()

@@ -175,6 +175,34 @@ class FaultToleranceTest {
     return new EndpointView(seen, sights, List.of());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          NODES                               | API_SERVER | SAYS                                     | DOES_NOT_SAY
+          MASTER21                            | 192.0.2.9  | cp-9, whose Node lacks the label         | Add
+          MASTER22 BACKUP22                   | 192.0.2.9  | cp-9, whose Node lacks the label         | third
+          MASTER24 BACKUP24 BACKUP24 BACKUP24 | 192.0.2.9  | cp-9, whose Node lacks the label         | odd
+          MASTER22 BACKUP22                   | 192.0.2.1  | Add a third node. If a control-plane Node | cp-9
+          """)
+  void nodeThatRegisteredAgainNeedsItsLabel(
+      String nodes, String server, String says, String saysNot) {
+    // Given
+    var builder = new SnapshotBuilder(Specs.of("virtualIPs: [{address: 192.0.2.100}]"));
+    sights(nodes).forEach((node, sight) -> builder.node(node, ip("192.0.2.1"), false).sight(sight));
+    builder.otherNode("cp-9", "192.0.2.9").apiServer(server);
+
+    // When
+    Line line = FaultTolerance.of(builder.build(), false);
+
+    // Then
+    assertThat(line.message())
+        .contains(says, "node-role.kubernetes.io/control-plane")
+        .doesNotContain(saysNot);
+  }
+
   private static Snapshot snapshot(Map<String, NodeSight> sights, IpAddress... addresses) {
     String virtualIps =
         Stream.of(addresses).map("{address: %s}"::formatted).collect(Collectors.joining(", "));

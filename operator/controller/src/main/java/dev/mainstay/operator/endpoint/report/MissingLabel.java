@@ -1,0 +1,39 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.kube.Node;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A Node that its kubelet has registered again has no role. Then no machine is missing. */
+final class MissingLabel {
+  private MissingLabel() {}
+
+  /**
+   * Asks for the label if a node that is not selected runs an API server. Otherwise it returns
+   * {@code advice}, which asks for more nodes.
+   */
+  static String orElse(Snapshot seen, String advice) {
+    List<Node> others =
+        seen.cluster().nodes().stream()
+            .filter(node -> !seen.nodes().containsKey(node.name()))
+            .toList();
+    String servers =
+        others.stream()
+            .filter(
+                node -> node.internalIps().stream().anyMatch(seen.cluster().apiServers()::contains))
+            .map(Node::name)
+            .sorted()
+            .collect(Collectors.joining(", "));
+    String label =
+        "the label %s. Put it back: docs/replace-node.md#when-a-node-registers-again."
+            .formatted(Node.selectorText(seen.spec().nodeLabels()));
+    if (!servers.isEmpty()) {
+      return "An API server also runs on %s, whose Node lacks %s".formatted(servers, label);
+    }
+    // The API servers are not always known.
+    return others.isEmpty()
+        ? advice
+        : advice + " If a control-plane Node has registered again, it only lacks " + label;
+  }
+}
