@@ -23,7 +23,10 @@ record CureCalls(EtcdClient client, int clusters, List<Target> members) {
   private static final Duration READ = Duration.ofSeconds(3);
   private static final Duration DISARM = Duration.ofSeconds(10);
 
-  /** If a member needs longer, it goes on, and the cure waits until it answers again. */
+  /**
+   * If a member needs longer, it goes on, and the cure waits until it answers again. With kubeadm's
+   * liveness probe, the kubelet kills it after about half of this time.
+   */
   private static final Duration WORK = Duration.ofMinutes(5);
 
   /**

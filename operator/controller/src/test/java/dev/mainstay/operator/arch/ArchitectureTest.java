@@ -35,6 +35,7 @@ class ArchitectureTest {
     "..operator.endpoint.rollout..",
     "..operator.endpoint.service..",
     "..operator.etcd.quorum..",
+    "..operator.etcd.safety..",
     "..operator.etcd.report..",
     "..operator.etcd.actions..",
     "..operator.etcd.backup..",

@@ -58,6 +58,7 @@ class CureTest {
           quota 200        | disarm                        | Succeeded | 0 of 3
           data 80          | compact                       | Failed    | cp-2 uses 80 MiB of its quota of 100 MiB
           no-room 3        | compact cp-2 cp-3             | Failed    | cp-3 did not shrink its file (no space left
+          killed 3         | compact cp-2 cp-3             | Failed    | cp-3 stopped during its defragmentation, most likely killed by the kubelet
           drops 3          | ''                            | Failed    | did not compact in 3 tries
           """)
   void oneReplicaCuresOrSaysWhyItStopped(String fault, String changes, Result result, String text)
@@ -280,6 +281,7 @@ class CureTest {
       case "drops" -> etcd.drops = Integer.parseInt(words[1]);
       case "down" -> etcd.down.add(Long.valueOf(words[1]));
       case "no-room" -> etcd.noRoom.add(Long.valueOf(words[1]));
+      case "killed" -> etcd.killed.add(Long.valueOf(words[1]));
       case "version" -> etcd.version = words[1];
       case "slow" -> etcd.slow = true;
       case "corrupt" -> etcd.corrupt = true;

@@ -28,6 +28,9 @@ final class FullEtcd extends InstantEtcd {
   final Set<Long> down = new HashSet<>();
   final Set<Long> noRoom = new HashSet<>();
 
+  /** Members that the kubelet kills during a defragmentation. */
+  final Set<Long> killed = new HashSet<>();
+
   /** Members that are still being defragmented. */
   final Set<Long> busy = new HashSet<>();
 
@@ -91,6 +94,9 @@ final class FullEtcd extends InstantEtcd {
     assertThat(inUseMib).as("data to copy").isLessThan(quotaMib * 8 / 10);
     assertThat(changes).doesNotContain("cp-" + id(url));
     changes.add("cp-" + id(url));
+    if (killed.contains(id(url))) {
+      throw new EtcdCallException(Failure.UNREACHABLE, "the connection failed", null);
+    }
     if (!noRoom.contains(id(url))) {
       fileMib.put(id(url), inUseMib);
     } else if (!slow) {

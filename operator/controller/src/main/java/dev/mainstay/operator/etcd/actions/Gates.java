@@ -9,6 +9,7 @@ import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,18 +198,28 @@ final class Gates {
               seen.view().latest().alarmed(Alarm.Kind.CORRUPT),
               "the alarm CORRUPT is active, and disarming would clear it too.");
       case SpaceFreed -> spaceFreed();
-      case AskableMember ->
-          seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
-              ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
-              : when(
-                  ActionPlanner.executor(seen, remedy).isEmpty(),
-                  "no member that takes part can be asked to do it.");
+      case AskableMember -> unsafeVersion().orElse(noExecutor());
       case NoBackupRunning ->
           when(
               seen.backupRuns(),
               "a backup is being taken, and the member would answer nobody until that ends.");
       case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
     };
+  }
+
+  /** This has no gate of its own, because an older CRD or operator would refuse the new name. */
+  private Optional<String> unsafeVersion() {
+    return remedy.type() == ActionType.Defragment
+        ? Defragmentation.warning(seen.findings())
+        : Optional.empty();
+  }
+
+  private @Nullable String noExecutor() {
+    return seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
+        ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
+        : when(
+            ActionPlanner.executor(seen, remedy).isEmpty(),
+            "no member that takes part can be asked to do it.");
   }
 
   /** The reason for a removal is that the member is dead, so that must be proven, and last. */

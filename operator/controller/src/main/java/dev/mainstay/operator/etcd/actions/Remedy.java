@@ -5,6 +5,7 @@ import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,9 @@ record Remedy(ActionType type, long memberId) {
             .filter(f -> f.good() && isFragmented(f, memory))
             .map(f -> f.member().id())
             .toList();
+    boolean safe = Defragmentation.warning(seen.findings()).isEmpty();
     seen.leader()
-        .filter(l -> seen.isCordoned(l) || fragmented.equals(List.of(l.member().id())))
+        .filter(l -> seen.isCordoned(l) || (safe && fragmented.equals(List.of(l.member().id()))))
         .filter(l -> seen.findings().size() > 1)
         .ifPresent(l -> remedies.add(new Remedy(ActionType.MoveLeader, l.member().id())));
     fragmented.forEach(id -> remedies.add(new Remedy(ActionType.Defragment, id)));

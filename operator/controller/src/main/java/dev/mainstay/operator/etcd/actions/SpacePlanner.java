@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
@@ -21,8 +22,8 @@ import java.util.Set;
  * Writes the steps that end the alarm NOSPACE. They have no gates, because nothing can be written
  * until somebody takes them.
  *
- * <p>The steps depend only on the layout and the member list, so they stay the same while they are
- * followed. The commands read the revision and the alarms themselves.
+ * <p>The steps depend only on the layout, the member list and the versions, so they stay the same
+ * while they are followed. The commands read the revision and the alarms themselves.
  */
 public final class SpacePlanner {
   /** The plan outlasts the alarm, because the last steps come after the disarming. */
@@ -102,7 +103,12 @@ public final class SpacePlanner {
                 Etcdctl.external(targets.endpoints().stream().map(URI::toString).toList()));
     String anywhere = targets.stacked() ? "On any node whose member runs, " : "At any member, ";
     List<Step> steps = new ArrayList<>();
-    steps.add(new Step(preparation() + " The steps need a quorum, and may be repeated.", null));
+    steps.add(
+        new Step(
+            preparation()
+                + " The steps need a quorum, and may be repeated. "
+                + Defragmentation.CAUTION,
+            null));
     steps.add(
         step(
             anywhere
@@ -110,11 +116,7 @@ public final class SpacePlanner {
                 + " \"Required revision has been compacted\" means that this is done.",
             any,
             COMPACT));
-    // A learner refuses a defragmentation.
-    members.stream()
-        .filter(f -> f.member().started() && !f.member().learner())
-        .sorted(Comparator.comparing(Finding::title))
-        .forEach(f -> steps.add(defragment(f)));
+    steps.addAll(makeRoom(members));
     steps.add(
         step(
             anywhere + "disarm the alarm. Never do that while the list of alarms has CORRUPT.",
@@ -132,12 +134,27 @@ public final class SpacePlanner {
     return steps;
   }
 
+  private List<Step> makeRoom(List<Finding> members) {
+    Optional<String> warning = Defragmentation.warning(members);
+    if (warning.isPresent()) {
+      return List.of(
+          new Step("%s To raise the quota, %s.".formatted(warning.get(), raiseQuota()), null));
+    }
+    // A learner refuses a defragmentation.
+    return members.stream()
+        .filter(f -> f.member().started() && !f.member().learner())
+        .sorted(Comparator.comparing(Finding::title))
+        .map(this::defragment)
+        .toList();
+  }
+
   private Step defragment(Finding member) {
     return step(
         (targets.stacked() ? "On " : "At ")
             + member.title()
             + ", defragment the member. It answers nothing meanwhile, and needs free disk space for"
-            + " a copy of its data. If it is down, go on, and do this when it is back.",
+            + " a copy of its data. If it is down, go on, and do this when it is back."
+            + " If it restarts meanwhile, see docs/etcd-repairs.md#a-slow-defragmentation.",
         targets.stacked() ? Etcdctl.onNode(targets, member) : Etcdctl.of(targets, member),
         DEFRAGMENT);
   }

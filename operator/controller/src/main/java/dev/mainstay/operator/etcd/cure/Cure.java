@@ -31,6 +31,9 @@ public record Cure(
   /** A person who defragments another member at the same time takes the quorum away. */
   public static final String HANDS_OFF = "Wait, and run none of this page's commands meanwhile.";
 
+  /** The {@code error} of a call whose connection ended before etcd had answered. */
+  public static final String CUT_OFF = "the connection to the member ended during the call";
+
   private static final int LONGEST_ERROR = 300;
 
   public Cure {

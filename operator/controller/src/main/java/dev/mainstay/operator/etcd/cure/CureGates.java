@@ -5,20 +5,16 @@ import dev.mainstay.operator.etcd.cure.Cure.Phase;
 import dev.mainstay.operator.etcd.cure.CureFacts.Reading;
 import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The reasons for which a replica takes no step of a cure. They are checked before each step. */
 final class CureGates {
   /** A client that fills the database again and again must not cause a pause each time. */
   private static final Duration BETWEEN_CURES = Duration.ofHours(1);
-
-  private static final Pattern RELEASE = Pattern.compile("3\\.(\\d{1,4})\\.(\\d{1,4})");
 
   private CureGates() {}
 
@@ -77,28 +73,10 @@ final class CureGates {
     if (!member.problem().isEmpty()) {
       return Optional.of(member.problem());
     }
-    if (!defragmentsSafely(member.version())) {
-      return Optional.of(
-          "runs etcd %s, whose defragmentation can damage data. That is fixed in 3.5.23 and 3.6.5"
-              .formatted(Excerpt.cut(member.version(), 32)));
-    }
-    return member.space().quota() > 0
-        ? Optional.empty()
+    Optional<String> risk = Defragmentation.risk(member.version());
+    return risk.isPresent() || member.space().quota() > 0
+        ? risk
         : Optional.of("tells its quota neither in its status nor in its metrics");
-  }
-
-  /**
-   * Earlier versions can lose data if a snapshot of the leader arrives meanwhile (etcd's
-   * changelogs).
-   */
-  private static boolean defragmentsSafely(String version) {
-    Matcher release = RELEASE.matcher(version);
-    if (!release.matches()) {
-      return false;
-    }
-    int minor = Integer.parseInt(release.group(1));
-    int patch = Integer.parseInt(release.group(2));
-    return minor > 6 || (minor == 6 && patch >= 5) || (minor == 5 && patch >= 23);
   }
 
   private static Optional<String> recentCure(CureFacts facts) {

@@ -124,13 +124,24 @@ public final class CurePlanner {
   private CureStep defragment(Reading member) {
     Call call = defragmentation(member);
     if (cure.calls().contains(call)) {
-      return fail(
-          "the defragmentation of %s did not shrink its file".formatted(member.title()),
-          "Check that its disk has room for a copy of %d MiB"
-              .formatted(mib(member.space().inUse())));
+      return notShrunk(member);
     }
     return new CureStep.Send(
         cure.sending(call, "Defragmenting %s.".formatted(member.title())), call);
+  }
+
+  /** A running member would have finished the work without the connection. */
+  private CureStep notShrunk(Reading member) {
+    if (cure.error().equals(Cure.CUT_OFF)) {
+      return fail(
+          "%s stopped during its defragmentation, most likely killed by the kubelet after failed liveness probes"
+              .formatted(member.title()),
+          "Give it more time (docs/etcd-repairs.md#a-slow-defragmentation)");
+    }
+    return fail(
+        "the defragmentation of %s did not shrink its file".formatted(member.title()),
+        "Check that its disk has room for a copy of %d MiB and that it did not restart meanwhile"
+            .formatted(mib(member.space().inUse())));
   }
 
   private static long mib(long bytes) {

@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.Troubles;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;
@@ -191,7 +192,17 @@ final class MemberConditions {
     return new Line(
         Truth.FALSE,
         troubles.alarmed(Alarm.Kind.CORRUPT) ? EtcdReason.CORRUPT : EtcdReason.NO_SPACE,
-        alarms.stream().map(this::sentence).collect(Collectors.joining(" ")));
+        alarms.stream().map(this::sentence).collect(Collectors.joining(" ")) + " " + alarmAdvice());
+  }
+
+  /** CORRUPT comes first, because disarming NOSPACE would clear it too. */
+  private String alarmAdvice() {
+    if (troubles.alarmed(Alarm.Kind.CORRUPT)) {
+      return "Do not disarm the alarm yet. Save and compare the members' data before you replace one: docs/alerts.md#mainstayetcdcorrupt.";
+    }
+    return Defragmentation.warning(view.findings())
+        .map(warning -> warning + " The status page has all steps.")
+        .orElse("Compact, defragment, then disarm it.");
   }
 
   private String sentence(Alarm alarm) {
@@ -204,13 +215,8 @@ final class MemberConditions {
                 .findFirst()
                 .orElse("member " + Member.hex(alarm.memberId()));
     return switch (alarm.kind()) {
-      case NOSPACE ->
-          "NOSPACE, raised for %s: every write is refused. Compact, defragment, then disarm it."
-              .formatted(whose);
-      case CORRUPT ->
-          "CORRUPT, raised for %s: its data differs from the others'. Replace that member; do not"
-                  .formatted(whose)
-              + " disarm the alarm before.";
+      case NOSPACE -> "NOSPACE, raised for %s: every write is refused.".formatted(whose);
+      case CORRUPT -> "CORRUPT, raised for %s: its data differs from the others'.".formatted(whose);
     };
   }
 

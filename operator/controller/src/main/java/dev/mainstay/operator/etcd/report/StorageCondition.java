@@ -4,6 +4,7 @@ import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
@@ -29,28 +30,28 @@ final class StorageCondition {
     if (any(Storage::critical)) {
       return unhealthy(
           EtcdReason.QUOTA_CRITICAL,
-          "%s: the database has reached %d %% of its quota; at 100 %% etcd refuses writes. Compact"
+          "%s: the database has reached %d %% of its quota; at 100 %% etcd refuses writes. "
                   .formatted(titles(Storage::critical), Storage.CRITICAL_PERCENT)
-              + " and defragment now, or raise --quota-backend-bytes."
+              + ifSafe("Compact and defragment now, or raise --quota-backend-bytes.")
               + assumption(Storage::critical));
     }
     if (view.troubles().has(Concern.QUOTA_HIGH) && any(Storage::high)) {
       return unhealthy(
           EtcdReason.QUOTA_HIGH,
-          "%s: the database has reached %d %% of its quota. Defragment, or raise"
+          "%s: the database has reached %d %% of its quota. "
                   .formatted(titles(Storage::high), Storage.HIGH_PERCENT)
-              + " --quota-backend-bytes."
+              + ifSafe("Defragment, or raise --quota-backend-bytes.")
               + assumption(Storage::high));
     }
     if (view.troubles().has(Concern.FRAGMENTED) && any(Storage::fragmented)) {
       return unhealthy(
           EtcdReason.FRAGMENTED,
-          "%s: free pages have reached %d %% of the database file, and %d MiB. Defragment,"
+          "%s: free pages have reached %d %% of the database file, and %d MiB. "
                   .formatted(
                       titles(Storage::fragmented),
                       Storage.FRAGMENTED_PERCENT,
                       Storage.FRAGMENTED_MIB)
-              + " followers first.");
+              + ifSafe("Defragment, followers first."));
     }
     if (any(Storage::quotaUnknown)) {
       return new Line(
@@ -64,6 +65,10 @@ final class StorageCondition {
         EtcdReason.WITHIN_QUOTA,
         "Every member that answers uses less than %d %% of its quota."
             .formatted(Storage.HIGH_PERCENT));
+  }
+
+  private String ifSafe(String advice) {
+    return Defragmentation.warning(view.findings()).orElse(advice);
   }
 
   private String assumption(Predicate<Storage> limit) {

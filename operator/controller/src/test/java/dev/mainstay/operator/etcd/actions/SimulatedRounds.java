@@ -57,6 +57,7 @@ public final class SimulatedRounds {
     public boolean otherCluster;
     public boolean otherView;
     public long term = 7;
+    public String version = "3.6.6";
 
     /** How our calls fail although the member runs; null if they work. */
     public @Nullable Failure hidden;
@@ -268,7 +269,7 @@ public final class SimulatedRounds {
     return new MemberStatus(
         cluster(part),
         i,
-        "3.6.6",
+        part.version,
         quorate() ? leader : 0,
         part.term,
         part.index,
