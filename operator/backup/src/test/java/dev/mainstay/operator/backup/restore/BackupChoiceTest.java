@@ -87,7 +87,9 @@ class BackupChoiceTest {
     // When, then
     assertThat(node.restore("now").refused())
         .contains("from etcd 3.4.1", "from Kubernetes v1.34.9", "starts v1.35.1");
-    assertThat(node.restore("now", Cluster.BACKUP).refused()).doesNotContain("the backup is from");
+    assertThat(node.restore("now", Cluster.BACKUP).refused())
+        .contains("from v1.35.0 to v1.35.1", "kubectl logs")
+        .doesNotContain("the backup is from");
   }
 
   @Test

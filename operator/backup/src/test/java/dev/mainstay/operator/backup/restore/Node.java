@@ -116,6 +116,15 @@ record Node(String name, String address, Path root) {
   }
 
   void install(Path pki, String members) throws IOException {
+    installWithoutTools(pki, members);
+    for (var tool : List.of("etcdctl", "etcdutl")) {
+      Scripts.write(
+          backups().resolve("bin/" + tool),
+          "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
+    }
+  }
+
+  void installWithoutTools(Path pki, String members) throws IOException {
     Files.createDirectories(manifest("etcd").getParent());
     Files.createSymbolicLink(
         Files.createDirectories(kubernetes().resolve("pki")).resolve("etcd"), pki);
@@ -135,10 +144,7 @@ record Node(String name, String address, Path root) {
         manifest("kube-apiserver"),
         "    - --advertise-address=" + address + "\n    - --secure-port=" + API_PORT + "\n");
 
-    var bin = Files.createDirectories(backups().resolve("bin"));
-    for (var tool : List.of("etcdctl", "etcdutl")) {
-      Scripts.write(bin.resolve(tool), "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
-    }
+    Files.createDirectories(backups().resolve("bin"));
     Files.writeString(backups().resolve("restore"), RestoreScript.text());
     Files.writeString(
         backups().resolve("cluster.info"), "format=1\nstacked=true\nmembers=" + members + "\n");

@@ -190,7 +190,8 @@ class RestoreChecksTest {
 
   @Test
   void refusesWrongArguments() throws Exception {
-    assertRefused("unknown command", "start");
+    assertRefused("unknown command", "begin");
+    assertRefused("takes no arguments", "start", "cp-1");
     assertRefused("does not have both", "now", "etcd-missing");
     assertRefused("is this node", "rejoin", "cp-1");
     assertRefused("neither a known member nor an address", "rejoin", "a b");

@@ -150,8 +150,10 @@ class RestoreTest {
       var output = node.restore("rejoin", "cp-1").refused();
 
       // Then
-      assertThat(output).contains("restore undo", "member remove");
+      assertThat(output).contains("restore start", "member remove");
       assertThat(node.files()).isEqualTo(files);
+      node.restore("start").succeeded();
+      assertThat(node.get("/state")).isEqualTo("changed later");
     }
   }
 

@@ -76,13 +76,13 @@ final class ExternalRecovery {
         data=${ETCD_DATA_DIR:-/var/lib/etcd}
         [ -f "$data/member/snap/db" ] || refuse "$data has no data of etcd. Set ETCD_DATA_DIR."
         [ ! -e "$data/member.lost" ] || refuse "$data/member.lost shows that this was done before."
-        rm -rf "$data/restored"
-        %2$s snapshot restore "$data/member/snap/db" --data-dir="$data/restored" --name=%3$s \\
+        rm -rf "$data/mainstay-restore"
+        %2$s snapshot restore "$data/member/snap/db" --data-dir="$data/mainstay-restore" --name=%3$s \\
           --initial-cluster=%4$s --initial-advertise-peer-urls=%5$s \\
           --initial-cluster-token="mainstay-$(date +%%s)" %6$s
-        chown -R --reference="$data/member" "$data/restored"
+        chown -R --reference="$data/member" "$data/mainstay-restore"
         mv "$data/member" "$data/member.lost"
-        mv "$data/restored/member" "$data/"; rm -r "$data/restored"
+        mv "$data/mainstay-restore/member" "$data/"; rm -r "$data/mainstay-restore"
         systemctl enable --now etcd
         """
             .formatted(

@@ -36,13 +36,14 @@ final class KubeadmRecovery {
             "On "
                 + survivor.title()
                 + ", as root, make a cluster of one out of its data. This refuses while another"
-                + " node answers. To go back, run the script with \"undo\" on each node.",
+                + " node answers. To cancel before this step, run the script with \"start\" on the"
+                + " stopped nodes. To go back after it, run it with \"undo\" on each node.",
             "rebuild --yes " + host),
         plan.call(Procedure.RETURN + " Then let it join, as root on that node.", "rejoin " + host),
         plan.reinstalled(),
         Step.of(
-            "When all voters take part again, delete member.before-* in etcd's data folder on each"
-                + " node. It holds all Secrets. Delete "
+            "When all voters take part again and the data is right, delete member.before-* and"
+                + " member.undone-* in etcd's data folder on each node. They hold all Secrets. Delete "
                 + Shell.FETCHED
                 + " too, if it exists."));
   }

@@ -39,13 +39,15 @@ Usage: $SELF [COMMAND]
   plan                Print the commands for all nodes. Changes nothing.
   stop                Stop etcd and the API server. Run it on the OTHER nodes first.
       --for=NODE      Before "rebuild" on NODE: refuse with a quorum, and stop the kubelet too.
+  start               Cancel a stop on this node. Never changes data.
   now [NAME|PATH]     Restore a backup on this node, by default the newest one.
   rebuild [NODE]      Make a new cluster from this node's data, after the quorum is lost for good.
                       With NODE, refuse on any other node.
   rejoin FIRST_NODE   Join the restored node, given by member name or address.
                       Run it on each other node, one after the other.
-  undo [STAMP]        Take back the last stop, now, rebuild or rejoin on this node.
-                      With STAMP, put the folder member.before-STAMP back.
+  undo                Take back the last stop, now, rebuild or rejoin on this node.
+                      It replaces data only within an hour of that command.
+  undo STAMP          Put member.before-STAMP or member.undone-STAMP back, at any time.
   etcdctl ARGUMENTS   Run etcdctl against this node's member.
 
 Options of now and rebuild:

@@ -163,6 +163,10 @@ compare_version() {
 compare_versions() {
   compare_version "$1" etcd-version etcd etcd
   compare_version "$1" kubernetes-version Kubernetes kube-apiserver
+  # Since some patch releases, kubeadm's certificate needs a binding that older data lacks.
+  set -- "$(info "$1" kubernetes-version)" "$(image_tag kube-apiserver)"
+  [[ -z $1 || -z $2 || $1 == "$2" ]] ||
+    say "Kubernetes has changed from $1 to $2. If \"kubectl logs\" is Forbidden afterwards, see docs/offsite-restore.md."
 }
 
 # With spec.backup.keepDays, Mainstay spares a backup with this mark for a week.

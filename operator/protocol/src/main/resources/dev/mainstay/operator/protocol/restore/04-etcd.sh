@@ -89,6 +89,8 @@ runs_with_first() {
 # The member list needs a quorum. Unlike a read, it works during an alarm.
 has_quorum() { ctl "$1" member list >/dev/null 2>&1; }
 
+quorum_at() { accepts "$1" "$(port_of "$client_url")" && has_quorum "$(client_url_at "$1")"; }
+
 # A missing program or certificate must not look like a lost quorum.
 require_no_quorum() {
   accepts "$(host_of "$client_url")" "$(port_of "$client_url")" || return 0

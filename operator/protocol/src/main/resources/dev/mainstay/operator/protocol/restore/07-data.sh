@@ -23,6 +23,16 @@ unfinished_command() {
 
 in_swap() { [[ $(journal step) == prepare || $(journal step) == swap ]]; }
 
+changed_at() { date -u -r "$1" +%FT%TZ 2>/dev/null || say unknown; }
+
+# Whether the journal was written within the past hour. Its stamp cannot tell: that is when the
+# command began, and for "undo" it names the folder.
+journal_is_recent() {
+  [[ -f $JOURNAL ]] || return 1
+  local age=$(($(date +%s) - $(stat -c %Y "$JOURNAL")))
+  ((age >= 0 && age < 3600))
+}
+
 # begin COMMAND STEP [BACKUP]
 begin() {
   mkdir -p "$PARKED"
@@ -32,8 +42,13 @@ begin() {
   sync "$PARKED"
 }
 
+# An old journal stays old. Otherwise, finishing a command after months would let "undo" go back
+# that far without a stamp.
 step() {
+  local time=''
+  journal_is_recent || time=$(stat -c %Y "$JOURNAL")
   say "step=$1" >>"$JOURNAL"
+  [[ -z $time ]] || touch -d "@$time" "$JOURNAL"
   sync "$JOURNAL"
 }
 
@@ -50,7 +65,14 @@ new_stamp() {
 }
 
 # An interrupted run may have moved the old data already. Its stamp lets "undo" find that data.
-choose_stamp() { if in_swap; then stamp=$(journal stamp); else stamp=$(new_stamp); fi; }
+# But if etcd may have run since then, "undo" must find today's data.
+choose_stamp() {
+  if in_swap && [[ $(journal command) != undo ]] && { journal_is_recent || [[ ! -e $data/member ]]; }; then
+    stamp=$(journal stamp)
+  else
+    stamp=$(new_stamp)
+  fi
+}
 
 # set_aside NAME
 set_aside() {
@@ -60,6 +82,13 @@ set_aside() {
   mv -T "$data/member" "$target"
   sync "$data"
   say "Moved the current data to $target."
+}
+
+list_set_aside() {
+  local folder
+  for folder in "$data"/member.{before,undone}-*; do
+    say "${folder##*/} has data of $(changed_at "$folder/snap/db"). To put it back: $SELF undo ${folder##*-}"
+  done
 }
 
 # require_room BYTES

@@ -31,9 +31,7 @@ list_backups() {
 hosts_with_quorum() {
   local host
   for host in "$(host_of "$client_url")" $(other_members '' | cut -d ' ' -f 2); do
-    if accepts "$host" "$(port_of "$client_url")" && has_quorum "$(client_url_at "$host")"; then
-      say "$host"
-    fi &
+    if quorum_at "$host"; then say "$host"; fi &
   done | sort -u
 }
 
@@ -81,6 +79,7 @@ compare_sources() {
 advise() {
   local hosts='' others
   read_node
+  list_set_aside
   if find_etcdctl; then
     hosts=$(hosts_with_quorum)
   else
@@ -89,21 +88,31 @@ advise() {
   if [[ -n $hosts ]]; then
     say "etcd has a quorum at ${hosts//$'\n'/, }. Restore a backup only if its data is wrong or lost."
     [[ -f $LIVE/etcd.yaml ]] ||
-      say "This node is stopped. After a restore there, it needs \"rejoin\"; otherwise \"undo\"."
+      say "This node is stopped. After a restore there, it needs \"rejoin\"; otherwise \"start\"."
     return
   fi
   others=$(other_members '' | awk '!seen[$2]++ { printf "%s%s", (n++ ? ", " : ""), $1 }')
   say "No quorum of etcd is seen from here. Take the first way that is possible; it loses least:" \
     "1. Start the members with the data they have${others:+ (the others are $others)}. That loses nothing."
-  [[ -f $LIVE/etcd.yaml ]] || say "   This node was stopped. \"$SELF undo\" starts it again."
+  [[ -f $LIVE/etcd.yaml ]] || say "   This node was stopped. \"$SELF start\" starts it again."
   compare_sources
+}
+
+report_unfinished() {
+  local what
+  what="\"restore $(unfinished_command)\" has not finished on this node."
+  if journal_is_recent; then
+    say "$what Run it again."
+  else
+    say "$what That was at $(changed_at "$JOURNAL"). Run it again only if etcd has not worked here since."
+  fi
 }
 
 command_list() {
   list_backups
   say ""
   if [[ -n $(unfinished_command) ]]; then
-    say "\"restore $(unfinished_command)\" has not finished on this node. Run it again."
+    report_unfinished
   elif is_kubeadm_node; then
     # The list is of use also with a manifest that this script refuses.
     (advise) || true

@@ -25,7 +25,8 @@ plan_kubeadm() {
     print_steps '' "stop --for=$(host_of "$client_url")" "Make a new cluster from the data" rebuild
   fi
   say "" "Start a machine that was off without its network, and run step 1 on its console." \
-    "To take it back, run \"$SELF undo\" on every node."
+    "To cancel before step 2, run \"$SELF start\" on the stopped nodes." \
+    "To take a restore back, run \"$SELF undo\" on every node."
 }
 
 plan_systemd() {
@@ -54,10 +55,14 @@ etcd.service and the folder /var/lib/etcd. Check both, and check the list of mem
 4. On every etcd machine:
   systemctl stop etcd
 5. When all members have stopped, on every etcd machine:
-  [ ! -e /var/lib/etcd/member ] || mv -T /var/lib/etcd/member /var/lib/etcd/member.before-$stamp
-  mv -T /var/lib/etcd/restore-$stamp/member /var/lib/etcd/member
-  chown -R --reference=/var/lib/etcd /var/lib/etcd/member
-  systemctl start --no-block etcd
+  if systemctl -q is-active etcd || [ ! -d /var/lib/etcd/restore-$stamp/member ]; then
+    echo 'Refused: step 2 or 4 is missing here, or this step is done.' >&2; false
+  else
+    { [ ! -e /var/lib/etcd/member ] || mv -T /var/lib/etcd/member /var/lib/etcd/member.before-$stamp; } &&
+    mv -T /var/lib/etcd/restore-$stamp/member /var/lib/etcd/member &&
+    chown -R --reference=/var/lib/etcd /var/lib/etcd/member &&
+    systemctl start --no-block etcd
+  fi
 6. When etcd is healthy, run "etcdctl alarm disarm", and start every API server:
   mv $PARKED/kube-apiserver.yaml $LIVE/
 TEXT

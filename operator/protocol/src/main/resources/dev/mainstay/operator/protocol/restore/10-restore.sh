@@ -27,11 +27,11 @@ command_stop() {
     # From the closed port, "rebuild" can tell that nothing starts etcd here again.
     timeout "$STOP_LIMIT" systemctl stop kubelet ||
       fail '"systemctl stop kubelet" failed.' "etcd is stopped. Stop the kubelet yourself, and go on."
-    say "The kubelet is stopped until \"rejoin\" or \"undo\". Its other pods keep running."
+    say "The kubelet is stopped until \"rejoin\" or \"start\". Its other pods keep running."
   fi
   say "etcd and the API server are stopped, also after a reboot. The data is unchanged." \
     "After \"restore now\" or \"rebuild\" on another node, run here: $SELF rejoin THAT_NODE" \
-    "To start them again as they were, run: $SELF undo"
+    "To start them again as they were, run: $SELF start"
 }
 
 # Sets $named, $ask and $gone.
@@ -102,6 +102,16 @@ swap_in_backup() {
   swap_data
 }
 
+# require_no_newer_choice FOLDER
+# Long after an interrupted restore, "now" may mean the newest backup as well as that restore's.
+require_no_newer_choice() {
+  local newest
+  newest=$(newest_backup)
+  journal_is_recent || [[ ! -e $data/member || ${newest:-$backup} == "$backup" ]] ||
+    fail "it is unclear which backup is meant: a restore of $backup was interrupted at $(changed_at "$JOURNAL")." \
+      "To finish that restore: $SELF now $1/$backup.db" "To restore the newest backup: $SELF now $newest"
+}
+
 # Sets $backup and $backup_dir.
 find_backup() {
   local folder=''
@@ -117,6 +127,7 @@ find_backup() {
   elif [[ $(unfinished_command) == now ]]; then
     backup=$(journal backup)
     folder=$(sed -n 's/^folder=//p' "$JOURNAL")
+    require_no_newer_choice "${folder:-$backup_dir}"
   fi
   [[ -z $folder ]] || backup_dir=$(readlink -m "$folder")
   [[ -n $backup ]] || choose_backup

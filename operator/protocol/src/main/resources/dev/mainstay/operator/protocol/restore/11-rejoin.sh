@@ -14,12 +14,17 @@ accept_running_voter() {
   done
   fail "$first lists this node as a voter, but etcd does not run here as part of that cluster." \
     "If you meant to restore, run \"restore now\" or \"rebuild\" on that node first." \
-    "If this node was only stopped, start it with: $SELF undo" \
+    "If this node was only stopped, start it with: $SELF start" \
     "If its data is lost, run \"$SELF etcdctl member remove $own_id\" on that node, then this command again."
 }
 
 join_as_learner() {
   local remedy="Let the rejoin of any other node finish, and check that all members run. Then run this command again."
+  # A plan that is pasted as a whole gets here although "stop --for" has refused.
+  if [[ $own_role == absent ]] && quorum_at "$(host_of "$client_url")"; then
+    fail "etcd has a quorum here, in another cluster than $first. Nothing was changed." \
+      "Check which cluster has the right data. To give up this node's, run \"$SELF stop\", then this command again."
+  fi
   choose_stamp
   begin rejoin swap
   park

@@ -1,5 +1,40 @@
 
-# --- "restore undo" ---
+# --- "restore start" and "restore undo" ---
+
+start_pods() {
+  start_etcd
+  unpark kube-apiserver
+}
+
+# After a restore on another node, two stopped members would come back as a second cluster.
+require_still_member() {
+  local host
+  if ! find_etcdctl; then
+    warn "there is no etcdctl here to ask the other nodes. If one was restored, this node needs \"stop\" and \"rejoin\"."
+    return
+  fi
+  for host in $(hosts_with_quorum); do
+    first=$(client_url_at "$host")
+    if read_member_list 2>/dev/null && [[ $own_role == absent ]]; then
+      fail "etcd has a quorum at $host, and this node is no member of it. Nothing was changed." \
+        "To join that cluster: $SELF rejoin $host" \
+        "To take its restore back, run \"$SELF undo\" there first."
+    fi
+  done
+}
+
+command_start() {
+  prepare_change
+  [[ -z $(unfinished_command) ]] || report_unfinished
+  if [[ ! -f $LIVE/etcd.yaml ]]; then
+    [[ -d $data/member ]] ||
+      fail "$data/member is missing, so etcd could begin an empty cluster. Nothing was changed." \
+        "This node needs \"rejoin\" or \"now\"." "$(list_set_aside)"
+    require_still_member
+  fi
+  start_pods
+  say "The kubelet starts etcd and the API server. The data is unchanged."
+}
 
 # Whether the last command has left the data folder as it was, or "undo" has put the data back.
 nothing_to_put_back() {
@@ -9,44 +44,61 @@ nothing_to_put_back() {
   esac
 }
 
+refuse_without_stamp() {
+  local current='none'
+  [[ ! -e $data/member ]] || current="last written at $(changed_at "$data/member/snap/db")"
+  fail "the last command on $member ran at $(changed_at "$JOURNAL"), which is not within the past hour. Nothing was changed." \
+    "  Current data: $current" \
+    "  Old data:     last written at $(changed_at "$data/member.before-$stamp/snap/db")" \
+    "To cancel a stop, run this on the stopped node: $SELF start" \
+    "To go back to the old data, without all changes since then: $SELF undo $stamp"
+}
+
+# put_back [STAMP]
 put_back() {
-  [[ -d $data/member.before-$stamp ]] ||
-    fail "there is no old data to put back: $data/member.before-$stamp does not exist." \
-      "Nothing was changed. To reach another state, use \"now\" with another backup, or \"rejoin\"."
+  local old=$data/member.before-$stamp undone=$data/member.undone-$stamp
+  [[ -d $old || -d $undone ]] ||
+    fail "there is no old data to put back: $old does not exist." \
+      "Nothing was changed. To reach another state, use \"now\" with another backup, or \"rejoin\"." \
+      "To cancel a stop: $SELF start" "$(list_set_aside)"
+  [[ -n ${1:-} ]] || journal_is_recent || refuse_without_stamp
   require_no_copies
+  # Under this name, every version of the script can finish an interrupted run.
+  if [[ ! -d $old ]]; then
+    mv -T "$undone" "$old"
+    sync "$data"
+  fi
+  say "Putting back the data of $(changed_at "$old/snap/db") ..."
   begin undo swap
   park
   set_aside "member.undone-$(new_stamp)"
-  mv -T "$data/member.before-$stamp" "$data/member"
+  mv -T "$old" "$data/member"
   sync "$data"
 }
 
 command_undo() {
-  local folder
   [[ $# -le 1 && ${1:-0} =~ ^[0-9TZ]+$ ]] ||
     fail "undo takes at most one time stamp, such as 20261227T091500Z." "See: $SELF help"
   prepare_change
   stamp=${1:-$(journal stamp)}
   if [[ $stamp != "$(journal stamp)" ]] || ! nothing_to_put_back; then
-    put_back
-  elif [[ $(journal command) != undo ]]; then
+    put_back "$@"
+  elif [[ $(journal command) != undo ]] || { journal_is undo 'done' && ! journal_is_recent; }; then
     stamp=''
     begin stop 'done'
   fi
   [[ $(journal command) != undo ]] || step start
   rm -rf "$staging"
-  start_etcd
-  unpark kube-apiserver
+  start_pods
   if [[ $(journal command) == undo ]]; then
     say "The old data is back, and the kubelet starts etcd and the API server." \
-      "Run \"$SELF undo\" on every other control-plane node too: etcd needs a majority." \
+      "Run \"$SELF undo${1:+ STAMP}\" on every other control-plane node too: etcd needs a majority." \
+      "Each node has stamps of its own, and $SELF lists them." \
       "The revision goes back, which watches do not notice. So when the API works, run" \
       "\"systemctl restart kubelet\" on every node, and restart the pods that watch the API."
     step 'done'
   else
     say "The kubelet starts etcd and the API server. The data is unchanged."
-    for folder in "$data"/member.before-*; do
-      say "To go back to the data from before an earlier restore: $SELF undo ${folder##*before-}"
-    done
   fi
+  list_set_aside
 }

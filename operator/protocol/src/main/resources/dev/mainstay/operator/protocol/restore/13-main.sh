@@ -5,7 +5,7 @@ main() {
   trap 'unexpected "$LINENO" "$BASH_COMMAND"' ERR
   (($# == 0)) || shift
   case $command in
-    list | plan)
+    list | plan | start)
       (($# == 0)) || fail "$command takes no arguments." "See: $SELF help"
       "command_$command"
       ;;
