@@ -6,25 +6,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
+import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Store;
+import dev.mainstay.e2e.lab.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults around a backup pod. The tests of operator/backup have those inside it. */
+/** Faults around a backup pod and a restore. The tests of operator/backup have those inside. */
 @RequiresDocker
 @Tag("whole")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupFaultsE2E {
   private static final String FOLDER = "/var/lib/mainstay/etcd";
 
@@ -105,6 +112,9 @@ class BackupFaultsE2E {
           .anyMatch(n -> "2020-01-02T00:00:00Z".equals(n.oldestTime()));
       assertThat(cluster.exec(node, "cat", FOLDER + "/" + next.name() + ".info").orThrow("cat"))
           .contains("requested=true", "kubernetes-version=v1.");
+      JsonNode current = backupCurrent();
+      assertThat(current.path("reason").asText()).isEqualTo("HistoryShortened");
+      assertThat(current.path("message").asText()).contains(next.node(), "backup.hostPath");
     } finally {
       onAll("umount -l %1$s; rm -r %1$s; mv -T %1$s.disk %1$s".formatted(FOLDER));
     }
@@ -235,6 +245,81 @@ class BackupFaultsE2E {
     }
   }
 
+  @Test
+  @Order(Order.DEFAULT + 1)
+  void livingNodeGetsABackupWhenTheNewestIsSwitchedOff() {
+    // Given: the newest backup has no off-site copy
+    offsite("null");
+    Backup lost = backups.takeNow();
+    LabNode node = cluster.node(lost.node());
+    try {
+      // When
+      cluster.faults().killNode(node);
+
+      // Then: the schedule alone would wait for an hour
+      mainstay.awaitEtcd(
+          "a living node has a newer backup",
+          LONG,
+          s -> s.at("/backup/last/time").asText().compareTo(lost.time()) > 0);
+      Backup next = backups.status().last();
+      assertThat(next.node()).isNotEqualTo(lost.node());
+      assertThat(files(cluster.node(next.node()))).contains(next.name() + ".db");
+      assertThat(backupCurrent().path("message").asText()).contains("An extra backup began at");
+    } finally {
+      cluster.faults().startNode(node);
+      cluster.awaitReady(node);
+      offsite("{\"secretRef\":{\"name\":\"etcd-backup\"}}");
+      mainstay.awaitSettled(3, 1, LONG);
+    }
+  }
+
+  /** Last, because the new cluster gets an extra backup that compares its members. */
+  @Test
+  @Order(Order.DEFAULT + 2)
+  void undoMonthsAfterARestoreOnlyStartsTheStoppedNode() {
+    // Given
+    LabNode first = cluster.node(backups.status().last().node());
+    System.out.println(backups.restoreOn(first));
+    backups.rejoin(first);
+    onAll("touch -c -d '90 days ago' /etc/kubernetes/mainstay-stopped/restore.journal");
+    cluster.kubectl("create", "configmap", "after-restore").orThrow("create");
+    LabNode stopped = cluster.others(first).getLast();
+    restore(stopped, "stop").orThrow("stop");
+
+    // When
+    restore(stopped, "undo").orThrow("undo");
+    var others = cluster.others(stopped).stream().map(node -> restore(node, "undo")).toList();
+
+    // Then
+    assertThat(others)
+        .allSatisfy(
+            undo ->
+                assertThat(undo.stderr())
+                    .contains("Nothing was changed")
+                    .containsPattern("restore undo \\d{8}T\\d{6}Z"));
+    String server = "--server=" + cluster.apiServer(stopped);
+    var _ =
+        Waiting.untilSeen(
+            "the API server of " + stopped.name() + " has the ConfigMap",
+            LONG,
+            Duration.ofSeconds(1),
+            () ->
+                cluster.exec(
+                    stopped, "kubectl", server, "--request-timeout=5s", "get", "cm/after-restore"),
+            result -> result.exitCode() == 0);
+    onAll("! ls -d /var/lib/etcd/member.undone-*");
+    mainstay.awaitSettled(3, 1, LONG);
+  }
+
+  private static ExecResult restore(LabNode node, String command) {
+    return cluster.exec(node, LONG, FOLDER + "/restore", command);
+  }
+
+  private static void offsite(String value) {
+    String patch = "{\"spec\":{\"backup\":{\"offsite\":" + value + "}}}";
+    cluster.kubectl("patch", "etcdtopo", "main", "--type=merge", "-p", patch).orThrow("patch");
+  }
+
   private static String request() {
     String id = Long.toString(System.nanoTime());
     cluster
@@ -250,10 +335,14 @@ class BackupFaultsE2E {
         "the request was answered",
         LONG.plus(LONG),
         s -> s.at("/backup/request").asText().equals(id));
-    JsonNode current = Conditions.find(mainstay.etcd().path("status"), "BackupCurrent");
+    JsonNode current = backupCurrent();
     System.out.println(current);
     assertThat(current.path("reason").asText()).as(current.toString()).isEqualTo(reason);
     return current.path("message").asText();
+  }
+
+  private static JsonNode backupCurrent() {
+    return Conditions.find(mainstay.etcd().path("status"), "BackupCurrent");
   }
 
   private static void tag(String image, String name) {
