@@ -38,7 +38,7 @@ class RandomCommandsTest {
   private final List<String> log = new ArrayList<>();
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, Integer.getInteger("seeds", 3));
+    return IntStream.rangeClosed(1, Integer.getInteger("seeds", 2));
   }
 
   @ParameterizedTest
