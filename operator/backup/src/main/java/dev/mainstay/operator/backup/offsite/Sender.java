@@ -66,7 +66,8 @@ public final class Sender {
     }
     var settings = StoreSettings.read(store);
     try (var bucket = new Bucket(settings, order.topology(), timeouts)) {
-      return new Transfer(bucket, settings.toString(), outbox, clock).run(files);
+      return new Transfer(bucket, settings.toString(), outbox, clock)
+          .run(files, order.snapshot() != null);
     }
   }
 

@@ -50,10 +50,15 @@ final class Transfer {
     this.clock = clock;
   }
 
-  SendResult run(List<ObjectName> files) throws IOException {
+  /** {@code newOrdered}: whether the pod had to take a backup, and not only to send one. */
+  SendResult run(List<ObjectName> files, boolean newOrdered) throws IOException {
     long start = System.nanoTime();
     try {
       var listingFailure = list();
+      if (newOrdered && files.stream().anyMatch(f -> f.isBackup() && stored.containsKey(f))) {
+        // The backup has failed, and this is an older one. A bad upload would destroy its copy.
+        return new SendResult(null, since(start).toMillis(), null);
+      }
       if (listingFailure == null) {
         abortAbandonedUploads();
       }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.offsite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.SendResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +75,25 @@ class SenderFaultsTest {
     // When, Then
     SenderTest.assertStored(node.send(), backup);
     assertThat(store.objects).doesNotContainKey(EXPIRED);
+  }
+
+  @Test
+  void failedBackupLeavesTheStoredCopyOfAnOlderOneAlone() {
+    // Given
+    var snapshot = new BackupOrder.Snapshot("m0", "", "", null);
+    var order =
+        new BackupOrder(
+            "main", "cp-1", true, "ab", List.of(), 2, snapshot, true, true, 0, false, List.of());
+    SenderTest.assertStored(Sender.send(order, node.outbox, node.store, Clock.systemUTC()), backup);
+    var proven = List.copyOf(store.objects.keySet());
+    store.on(GET_BACKUP, FakeStore.xml(200, "the page of a proxy"));
+
+    // When the next pod has only the same backup to send
+    var result = Sender.send(order, node.outbox, node.store, Clock.systemUTC());
+
+    // Then
+    assertThat(store.objects.keySet()).containsExactlyElementsOf(proven);
+    assertThat(result.backup()).isNull();
   }
 
   @Test
