@@ -576,7 +576,7 @@ spec:
                           maxLength: 40
                           type: string
                         problem:
-                          description: Why the script restore may be missing there.
+                          description: A failure of its pod or a shortened history.
                           maxLength: 1024
                           type: string
                         provenTools:

@@ -164,6 +164,14 @@ groups:
       summary: The backups of etcd {{ "{{ $labels.name }}" }} do not reach the off-site store.
       description: Only the control-plane nodes have the newest backups. The condition BackupCurrent has the cause.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupoffsitefailing
+  - alert: MainstayEtcdBackupHistoryShortened
+    expr: max by (topology, node) (mainstay_etcd_backup_history_shortened) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Node {{ "{{ $labels.node }}" }} has deleted backups of etcd {{ "{{ $labels.topology }}" }} for lack of space.
+      description: It has fewer backups than spec.backup asks for. Free space there, or set the chart's value backup.hostPath to a folder on another disk.
+      runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackuphistoryshortened
 - name: mainstay-endpoint
   rules:
   - alert: MainstayVirtualIPNotAnswering

@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.backup.ClusterState;
+import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.Outcome;
 import dev.mainstay.operator.etcd.backup.PodReader;
 import dev.mainstay.operator.etcd.backup.Task;
@@ -38,6 +39,7 @@ final class BackupRound {
   private final Instant now;
   private final List<Pod> ended = new ArrayList<>();
   private BackupStatus status;
+  private ExtraBackup extra;
   private @Nullable Task running;
 
   /** The creation time of the pod whose backup is in the status before its upload has ended. */
@@ -52,6 +54,7 @@ final class BackupRound {
       BackupSpec spec,
       BackupSettings allowed,
       ClusterState cluster,
+      ExtraBackup extra,
       BackupStatus status) {
     this.backups = backups;
     this.reader = new PodReader(backups.json());
@@ -60,6 +63,7 @@ final class BackupRound {
     this.spec = spec;
     this.allowed = allowed;
     this.cluster = cluster;
+    this.extra = extra;
     this.status = status;
   }
 
@@ -111,6 +115,7 @@ final class BackupRound {
             now),
         beingAnswered ? null : request(),
         cluster,
+        extra,
         now);
   }
 
@@ -157,6 +162,7 @@ final class BackupRound {
         reader.localOutcome(pod, task).ifPresent(this::recordIfSlow);
       }
     }
+    extra = extra.after(task, created(pod), status);
   }
 
   private void end(Pod pod) {

@@ -13,12 +13,15 @@ import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.backup.ClusterState;
+import dev.mainstay.operator.etcd.backup.ExtraBackup;
+import dev.mainstay.operator.etcd.backup.NodeProblem;
 import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Layout;
 import java.time.Clock;
 import java.util.List;
@@ -93,6 +96,7 @@ public record Backups(
             settings,
             seen.map(s -> ClusterState.of(topology.getSpec(), s, nodes))
                 .orElse(ClusterState.UNKNOWN),
+            ExtraBackup.of(topology.getStatus(), status.drainGuard()),
             before != null && folder.equals(before.folder())
                 ? unwritten.complete(name, before)
                 : BackupLedger.empty(folder));
@@ -113,6 +117,7 @@ public record Backups(
               topology,
               before == null ? null : before.offsiteFailure(),
               plan.status().offsiteFailure());
+          warnOfShortHistory(topology, before, plan.status());
         });
   }
 
@@ -124,6 +129,16 @@ public record Backups(
   private void warn(EtcdTopology topology, @Nullable Failure before, @Nullable Failure now) {
     if (now != null && !now.equals(before) && !topology.getSpec().paused()) {
       events.warning(topology, BackupConditions.reason(now), now.message());
+    }
+  }
+
+  private void warnOfShortHistory(
+      EtcdTopology topology, @Nullable BackupStatus before, BackupStatus now) {
+    List<String> known = before == null ? List.of() : NodeProblem.shortened(before);
+    List<String> added =
+        NodeProblem.shortened(now).stream().filter(node -> !known.contains(node)).toList();
+    if (!added.isEmpty() && !topology.getSpec().paused()) {
+      events.warning(topology, EtcdReason.HISTORY_SHORTENED, NodeProblem.shortenedMessage(added));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.status;
 
+
 /**
  * Reasons in the conditions and Events of an EtcdTopology. The names are API and must not change.
  */
@@ -85,6 +86,7 @@ public enum EtcdReason implements Reason {
   SETTLING("Settling"),
   // BackupCurrent.
   SUCCEEDED("Succeeded"),
+  HISTORY_SHORTENED("HistoryShortened"),
   NEVER_RUN("NeverRun"),
   OVERDUE("Overdue"),
   POD_NOT_STARTED("PodNotStarted"),

@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
@@ -30,6 +31,7 @@ final class BackedUpCluster implements EventRecorder {
   @Nullable BackupSettings settings = BackupSamples.SETTINGS;
   @Nullable BackupSpec spec = new BackupSpec(15, 8, null, 7);
   @Nullable String request;
+  @Nullable GuardStatus guard;
   @Nullable EtcdTopologyStatus stored;
   Layout layout = Layout.KUBEADM;
   List<Node> nodes = List.of();
@@ -80,7 +82,7 @@ final class BackedUpCluster implements EventRecorder {
         new EtcdTopologyReconciler(
                 prober,
                 backups,
-                DrainGuard.DISABLED,
+                (_, _, _) -> DrainGuard.Step.only(guard),
                 RepairedCluster.withoutRounds(),
                 _ -> Optional.empty(),
                 this,

@@ -116,7 +116,7 @@ class BackupScheduleTest {
   void withAVoterMissingThereIsOneBackupAnHour() {
     // Given
     int before = cluster.minutes(3).pods.backups().size();
-    cluster.prober.sim.set(2, SimulatedEtcd.Fate.DOWN);
+    cluster.prober.sim.set(1, SimulatedEtcd.Fate.DOWN); // cp-3 has the newest backup
 
     // When
     String meanwhile = cluster.minutes(50).condition("BackupCurrent");
@@ -126,7 +126,7 @@ class BackupScheduleTest {
     assertThat(meanwhile).startsWith("False Overdue").contains("voter is missing");
     assertThat(cluster.pods.backups().subList(before, cluster.pods.backups().size()))
         .extracting(Task::node)
-        .containsExactly("cp-2");
+        .containsExactly("cp-3");
   }
 
   @Test

@@ -36,6 +36,7 @@ final class FakeBackupPods implements BackupPods {
   boolean slowUpload;
   boolean refusesPriority;
   List<String> fullNodes = List.of();
+  List<String> shortenedNodes = List.of();
   List<String> imagesWithoutEtcdutl = List.of();
   @Nullable String refusal;
   @Nullable BackupFailure takeFailure;
@@ -100,7 +101,8 @@ final class FakeBackupPods implements BackupPods {
             null,
             oldest.get(task.node()),
             takes ? "tools of " + image(running) : null,
-            cannotRestore);
+            cannotRestore,
+            shortenedNodes.contains(task.node()));
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()

@@ -16,7 +16,6 @@ public record DiskSpace(long free, long total) {
   private static final int NODE_PERCENT = 10;
 
   private static final int IMAGES_PERCENT = 15;
-  private static final int HISTORY_PERCENT = 20;
 
   public static DiskSpace of(Path folder) {
     // Unlike a FileStore, this does not need to find the folder in the table of mounts.
@@ -30,23 +29,30 @@ public record DiskSpace(long free, long total) {
   }
 
   /**
-   * The free bytes that a backup needs. If the disk is below the threshold for images whatever we
-   * delete, it has no images or another threshold, and a refusal would prevent no eviction.
+   * The free bytes that a backup needs. A disk that is below the threshold for images has no images
+   * or another threshold, so neither a refusal nor the loss of recent backups would prevent an
+   * eviction.
+   *
+   * @param history the backups that may go to lift the disk above that threshold
    */
-  public long neededForBackup(long databaseBytes, List<StoredBackup> expendable) {
-    long usual = needed(databaseBytes, share(IMAGES_PERCENT) + MARGIN);
-    return free >= share(IMAGES_PERCENT) || toReach(usual, expendable).isPresent()
+  public long neededForBackup(long databaseBytes, List<StoredBackup> history) {
+    long usual = neededForHistory(databaseBytes);
+    return free >= share(IMAGES_PERCENT) || toReach(usual, history).isPresent()
         ? usual
         : needed(databaseBytes, share(NODE_PERCENT));
   }
 
-  /** The free bytes below which a node keeps no history. They include the next backup. */
+  /** The free bytes below which a node thins its history. They include the next backup. */
   public long neededForHistory(long databaseBytes) {
-    return needed(databaseBytes, share(HISTORY_PERCENT) + MARGIN);
+    return needed(databaseBytes, share(IMAGES_PERCENT) + MARGIN);
   }
 
   /** The first backups whose deletion leaves {@code needed} free; empty if all are too few. */
   public Optional<List<StoredBackup>> toReach(long needed, List<StoredBackup> candidates) {
+    if (needed > total) {
+      // A disk that cannot be measured has the size 0.
+      return Optional.empty();
+    }
     long reached = free;
     int count = 0;
     while (reached < needed && count < candidates.size()) {

@@ -37,7 +37,8 @@ final class Messages {
                 cut(result.sealFailure(), length),
                 result.oldestTime(),
                 result.provenTools(),
-                result.cannotRestore()));
+                result.cannotRestore(),
+                result.historyShortened()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

@@ -5,6 +5,7 @@ import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.FolderLock;
 import dev.mainstay.operator.backup.folder.RestoreKit;
 import dev.mainstay.operator.backup.folder.Retention;
+import dev.mainstay.operator.backup.folder.ShortenedMark;
 import dev.mainstay.operator.backup.offsite.ArchiveEncryptor;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
@@ -124,7 +125,8 @@ public final class BackupRun {
         sealFailure,
         newest == null ? null : proven.getFirst().time(),
         provenTools,
-        cannotRestore);
+        cannotRestore,
+        ShortenedMark.in(pod.folders().backups()).isRecent(now));
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {

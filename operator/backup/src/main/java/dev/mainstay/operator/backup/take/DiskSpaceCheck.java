@@ -4,13 +4,17 @@ import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.backup.folder.Retention;
+import dev.mainstay.operator.backup.folder.ShortenedMark;
 import dev.mainstay.operator.backup.folder.StoredBackup;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a backup from filling a disk, which etcd and the kubelet usually share. */
 record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
@@ -19,8 +23,11 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
       "Deleting old backups does not make enough room. Free space there, or set the chart's value"
           + " backup.hostPath to a folder on another disk.";
 
+  /** What was deleted for a new backup, and the time of the {@link ShortenedMark} before that. */
+  record Room(List<StoredBackup> deleted, @Nullable Instant markBefore) {}
+
   /** Deletes old backups if a new one needs their room, but none if it would still not fit. */
-  void makeRoom(long databaseBytes) throws BackupException, IOException {
+  Room makeRoom(long databaseBytes) throws BackupException, IOException {
     var disk = disk();
     var scratch = pod.disks().of(pod.folders().scratch());
     if (!scratch.isSameDisk(disk)) {
@@ -31,13 +38,27 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
           "the pod's scratch folder",
           "Free space on the kubelet's disk.");
     }
-    var expendable = Retention.of(order, pod.clock().instant()).expendable(folder.stored());
-    long needed = disk.neededForBackup(databaseBytes, expendable);
-    delete(disk.toReach(needed, expendable).orElse(List.of()));
+    var stored = folder.stored();
+    var retention = retention();
+    long needed = disk.neededForBackup(databaseBytes, retention.additional(stored));
+    var room =
+        new Room(
+            disk.toReach(needed, retention.expendable(stored)).orElse(List.of()), mark().time());
+    delete(room.deleted());
     require(disk(), needed, databaseBytes, pod.folders().hostPath(), REMEDY);
+    return room;
   }
 
-  /** Thins the history on a filling disk. A pod without a new backup does so only if it helps. */
+  /** The history is no shorter if the new backup would have replaced the deleted ones anyway. */
+  void unmarkIfReplaced(Room room, String justMade) throws IOException {
+    var all = Stream.concat(room.deleted().stream(), folder.stored().stream()).toList();
+    if (!room.deleted().isEmpty()
+        && retention().surplus(all, justMade).containsAll(room.deleted())) {
+      mark().set(room.markBefore());
+    }
+  }
+
+  /** Thins the history on a filling disk, but only if that frees enough. */
   void trimHistory() throws IOException {
     if (order.keepDays() == 0) {
       return;
@@ -47,10 +68,18 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
       return;
     }
     var disk = disk();
-    var additional = Retention.of(order, pod.clock().instant()).additional(stored);
+    var additional = retention().additional(stored);
     delete(
         disk.toReach(disk.neededForHistory(stored.getLast().bytes()), additional)
-            .orElse(order.snapshot() == null ? List.of() : additional));
+            .orElse(List.of()));
+  }
+
+  private Retention retention() {
+    return Retention.of(order, pod.clock().instant());
+  }
+
+  private ShortenedMark mark() {
+    return ShortenedMark.in(pod.folders().backups());
   }
 
   private DiskSpace disk() {
@@ -59,7 +88,22 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
 
   private void delete(List<StoredBackup> backups) throws IOException {
     backups.forEach(b -> pod.log().accept("Deleting " + b.name() + ", because space is short"));
+    boolean shortens = !retention().surplus(folder.stored(), "").containsAll(backups);
+    // The mark comes first, because the pod may be killed. A full disk takes it only afterwards.
+    boolean markLater = shortens && !tryToMark();
     folder.delete(backups);
+    if (markLater) {
+      mark().set(pod.clock().instant());
+    }
+  }
+
+  private boolean tryToMark() {
+    try {
+      mark().set(pod.clock().instant());
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private void require(

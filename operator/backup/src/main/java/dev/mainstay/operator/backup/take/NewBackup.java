@@ -44,7 +44,8 @@ final class NewBackup {
       requireCluster(from.witnessUrl(), before.clusterId());
       // After a linearizable read, the source has applied everything that the witness has counted.
       source.count(0);
-      new DiskSpaceCheck(pod, order, folder).makeRoom(status.databaseBytes());
+      var space = new DiskSpaceCheck(pod, order, folder);
+      var room = space.makeRoom(status.databaseBytes());
 
       var slot = folder.freeSlot(pod.clock().instant(), order.node());
       var draft = folder.draft(slot.name());
@@ -84,6 +85,7 @@ final class NewBackup {
       pod.log()
           .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
       folder.prune(slot.name(), Retention.of(order, pod.clock().instant()));
+      space.unmarkIfReplaced(room, slot.name());
       return proof;
     } catch (IOException e) {
       throw DiskSpaceCheck.explain(

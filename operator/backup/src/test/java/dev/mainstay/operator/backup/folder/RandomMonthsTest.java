@@ -114,7 +114,8 @@ class RandomMonthsTest {
     var retention = new Retention(KEEP, 7, time);
     var expendable = retention.expendable(stored);
     boolean evicting = disk().free() < 15 * PERCENT;
-    var freed = disk().toReach(disk().neededForBackup(PERCENT, expendable), expendable);
+    var freed =
+        disk().toReach(disk().neededForBackup(PERCENT, retention.additional(stored)), expendable);
     if (freed.isEmpty()) {
       return false;
     }
@@ -137,7 +138,7 @@ class RandomMonthsTest {
     stored.removeAll(retention.surplus(stored, made.name()));
     var additional = retention.additional(stored);
     stored.removeAll(
-        disk().toReach(disk().neededForHistory(PERCENT), additional).orElse(additional));
+        disk().toReach(disk().neededForHistory(PERCENT), additional).orElse(List.of()));
     return true;
   }
 

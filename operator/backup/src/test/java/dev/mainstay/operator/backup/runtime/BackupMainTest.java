@@ -51,12 +51,14 @@ class BackupMainTest {
 
     // When
     var json =
-        Messages.encode(new TakeResult(failure, backup, 1, null, null, failure, null, null, false));
+        Messages.encode(
+            new TakeResult(failure, backup, 1, null, null, failure, null, null, false, true));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);
     var result = new ObjectMapper().readValue(json, TakeResult.class);
     assertThat(result.newest()).isEqualTo(backup);
+    assertThat(result.historyShortened()).isTrue();
     assertThat(result.failure().message()).hasSizeGreaterThanOrEqualTo(100);
   }
 }

@@ -230,7 +230,7 @@ class BackupRunTest {
 
     // Then
     assertThat(result)
-        .isEqualTo(new TakeResult(null, null, 0, null, null, null, null, null, false));
+        .isEqualTo(new TakeResult(null, null, 0, null, null, null, null, null, false, false));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

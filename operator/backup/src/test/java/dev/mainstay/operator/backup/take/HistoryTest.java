@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which files a pod leaves on its node. Each older backup takes 1 % of the disk. */
 @Tag("daemons")
@@ -39,14 +41,34 @@ class HistoryTest extends WithLiveEtcd {
   void fillingDiskFreesOldBackups() throws IOException {
     // Given
     var old = daily(8);
-    leaveFree(10);
+    leaveFree(8);
 
     // When
     var result = node.take(order(8, 0, false));
 
     // Then
     assertThat(result.failure()).isNull();
-    assertThat(names()).containsExactly(old.get(6), old.get(7), result.newest().name());
+    assertThat(names()).containsAll(old.subList(3, 8)).hasSize(6);
+    assertThat(result.historyShortened()).isTrue();
+    assertThat(node.take(FakeNode.visit(List.of())).historyShortened()).isTrue();
+    node.now = node.now.plus(Duration.ofDays(1));
+    assertThat(node.take(FakeNode.visit(List.of())).historyShortened()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void roomOfTheOldestBackupIsALossOnlyIfTheNewOneFails(boolean fails) throws IOException {
+    // Given
+    var old = daily(8);
+    leaveFree(10);
+    node.onSave(fails ? "exit 1" : "real \"$@\"");
+
+    // When
+    var result = node.take(order(8, 0, false));
+
+    // Then
+    assertThat(names()).containsAll(old.subList(1, 8)).doesNotContain(old.getFirst());
+    assertThat(result.historyShortened()).isEqualTo(fails);
   }
 
   @Test
@@ -115,7 +137,7 @@ class HistoryTest extends WithLiveEtcd {
     assertThat(result.oldestTime()).isEqualTo("2026-12-20T09:15:00Z");
 
     // When a pod only looks after the folder
-    leaveFree(18);
+    leaveFree(13);
     node.take(
         new BackupOrder(
             "main", "cp-1", true, "0", List.of(), 2, null, false, false, 7, false, List.of()));
@@ -123,13 +145,12 @@ class HistoryTest extends WithLiveEtcd {
     // Then
     assertThat(names()).containsAll(old.subList(6, 10)).hasSize(5);
 
-    // When even the whole history does not bring 20 %
-    leaveFree(16);
+    // When even the whole history does not bring 15 %
+    leaveFree(11);
     var next = node.take(order(2, 7, false));
 
-    // Then the last backup of the former cluster stays
-    assertThat(names())
-        .containsExactly(old.getLast(), result.newest().name(), next.newest().name());
+    // Then
+    assertThat(names()).containsAll(old.subList(6, 10)).contains(next.newest().name()).hasSize(6);
   }
 
   @Test

@@ -7,12 +7,15 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +70,36 @@ public record BackupConditions(Line current, Line restorable) {
 
   /** The messages have no ages, so that they stay the same while nothing happens. */
   public static BackupConditions of(BackupPlanner plan) {
-    return new BackupConditions(current(plan), restorable(plan.status(), plan.now()));
+    String unreachable = unreachable(plan);
+    List<String> nodes = NodeProblem.shortened(plan.status());
+    String shortened = nodes.isEmpty() ? "" : " " + NodeProblem.shortenedMessage(nodes);
+    return new BackupConditions(
+        append(current(plan), unreachable + shortened + plan.extra().note(plan.now())),
+        append(restorable(plan.status(), plan.now()), unreachable));
+  }
+
+  private static Line append(Line line, String notes) {
+    String start = Excerpt.cut(line.message(), ConditionSet.MAX_MESSAGE - notes.length());
+    return new Line(line.truth(), line.reason(), start + notes);
+  }
+
+  private static String unreachable(BackupPlanner plan) {
+    Backup last = ExtraBackup.unreachable(plan.status(), plan.cluster()).orElse(null);
+    if (last == null) {
+      return "";
+    }
+    String other =
+        plan.status().nodes().stream()
+            .filter(node -> plan.cluster().ready().contains(node.name()))
+            .flatMap(node -> Stream.ofNullable(node.newest()))
+            .max(Comparator.comparing(backup -> Times.past(backup.time(), plan.now())))
+            .map(
+                b ->
+                    "The newest on a ready node is from %s, on node %s."
+                        .formatted(b.time(), b.node()))
+            .orElse("No ready node has one.");
+    return " The newest backup cannot be reached: node %s is not ready, and there is no off-site copy. %s"
+        .formatted(last.node(), other);
   }
 
   private static Line current(BackupPlanner plan) {
@@ -93,9 +125,14 @@ public record BackupConditions(Line current, Line restorable) {
                   : " If no new one follows within minutes, check the clocks of the nodes.";
       return new Line(Truth.FALSE, EtcdReason.OVERDUE, newest + cause);
     }
+    // A short history leaves it True, because scripts wait for that after they request a backup.
+    EtcdReason reason =
+        NodeProblem.shortened(status).isEmpty()
+            ? EtcdReason.SUCCEEDED
+            : EtcdReason.HISTORY_SHORTENED;
     return offsiteProblem(plan)
         .map(why -> new Line(Truth.FALSE, EtcdReason.OFFSITE_FAILED, why + " " + newest))
-        .orElse(new Line(Truth.TRUE, EtcdReason.SUCCEEDED, newest + nodeProblem(status)));
+        .orElse(new Line(Truth.TRUE, reason, newest + nodeProblem(status)));
   }
 
   private static Optional<String> offsiteProblem(BackupPlanner plan) {
@@ -110,8 +147,9 @@ public record BackupConditions(Line current, Line restorable) {
 
   private static String nodeProblem(BackupStatus status) {
     for (NodeBackups node : status.nodes()) {
-      if (node.problem() != null) {
-        return " The last pod on node %s has failed: %s".formatted(node.name(), node.problem());
+      String failure = NodeProblem.of(node).failure();
+      if (failure != null) {
+        return " The last pod on node %s has failed: %s".formatted(node.name(), failure);
       }
     }
     return "";

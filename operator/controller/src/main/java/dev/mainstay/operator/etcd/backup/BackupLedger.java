@@ -162,13 +162,17 @@ public final class BackupLedger {
     Problem problem = outcome.local();
     // A pod that has failed may not have seen the folder.
     boolean listed = taken != null && (problem == null || taken.newest() != null);
+    boolean shortened =
+        (taken != null && listed)
+            ? taken.historyShortened()
+            : NodeProblem.of(before).historyShortened();
     return new NodeBackups(
         task.node(),
         outcome.time(),
         task.takesBackup() ? outcome.time() : before.attemptTime(),
         taken != null && listed ? taken.count() : before.count(),
         listed ? proven(outcome).orElse(null) : before.newest(),
-        problem == null ? null : Excerpt.cut(problem.message(), 1024),
+        new NodeProblem(shortened, problem == null ? null : problem.message()).text(),
         taken != null && listed ? taken.oldestTime() : before.oldestTime(),
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
         before.unusableImage());

@@ -32,6 +32,7 @@ public record BackupPlanner(
     BackupStatus status,
     @Nullable String request,
     ClusterState cluster,
+    ExtraBackup extra,
     Instant now) {
 
   /** Between the starts of two backups, however often the annotation changes. */
@@ -85,7 +86,12 @@ public record BackupPlanner(
     var snapshot = new BackupOrder.Snapshot(source.member(), source.url(), witness.url(), before);
     String secret = store().orElse(null);
     return new Task(
-        order(node, snapshot, secret != null), secret, request, comparing, source.databaseBytes());
+        order(node, snapshot, secret != null),
+        secret,
+        request,
+        comparing,
+        source.databaseBytes(),
+        extraDue());
   }
 
   /** Whether the schedule asks for a backup. */
@@ -108,9 +114,14 @@ public record BackupPlanner(
     Duration wait = interval.minus(shorter(lead, interval.dividedBy(2)));
     // The newest backup may be an old one, if the disk with a newer one is lost.
     return sinceAttempt(wait)
+        || extraDue()
         || (Times.passed(last.time(), interval, now)
             && sinceAttempt(FIRST_RETRY)
             && !Times.past(last.time(), now).equals(Instant.EPOCH));
+  }
+
+  private boolean extraDue() {
+    return extra.due(status, cluster, now) && sinceAttempt(LEAST_GAP);
   }
 
   /** Hashes can be compared only without a compaction in between, and one comes every 5 minutes. */
@@ -150,7 +161,9 @@ public record BackupPlanner(
             : Times.passed(failure.time(), retry(failure.count()), now);
     return store()
         .filter(_ -> due)
-        .map(secret -> new Task(order(last.node(), null, true), secret, null, false, last.bytes()));
+        .map(
+            secret ->
+                new Task(order(last.node(), null, true), secret, null, false, last.bytes(), false));
   }
 
   private Optional<Task> visit() {
@@ -161,11 +174,13 @@ public record BackupPlanner(
                     .filter(n -> !Times.passed(n.checkedTime(), betweenVisits(n), now))
                     .isEmpty())
         .findFirst()
-        .map(node -> new Task(order(node, null, false), null, null, false, 0));
+        .map(node -> new Task(order(node, null, false), null, null, false, 0, false));
   }
 
   private Duration betweenVisits(NodeBackups node) {
-    return node.problem() == null ? interval() : shorter(interval(), FIRST_RETRY.multipliedBy(5));
+    return NodeProblem.of(node).failure() == null
+        ? interval()
+        : shorter(interval(), FIRST_RETRY.multipliedBy(5));
   }
 
   private BackupOrder order(String node, BackupOrder.@Nullable Snapshot snapshot, boolean offsite) {

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param request value of the annotation that this backup answers
  * @param comparing whether the backup is taken only to compare two members
  * @param databaseBytes decides the pod's time limit and memory
+ * @param extra whether it is an {@link ExtraBackup}
  */
 public record Task(
     BackupOrder order,
     @Nullable String secret,
     @Nullable String request,
     boolean comparing,
-    long databaseBytes) {
+    long databaseBytes,
+    boolean extra) {
   /** Slow disks, and the file is read and written several times. */
   private static final long BYTES_PER_SECOND = 1 << 20;
 

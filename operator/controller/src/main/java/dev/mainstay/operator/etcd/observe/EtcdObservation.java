@@ -61,6 +61,7 @@ public record EtcdObservation(
         view.troubles().alarms(),
         view.links().broken(),
         view.latest().performance().verdicts(),
+        view.latest().nodes().stream().map(node -> node.ready()).toList(),
         view.orphans().size(),
         view.stuckLearners().size(),
         view.nodesWithoutMember());

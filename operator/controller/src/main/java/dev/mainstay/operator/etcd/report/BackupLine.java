@@ -3,6 +3,8 @@ package dev.mainstay.operator.etcd.report;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
+import dev.mainstay.operator.etcd.backup.NodeProblem;
+import java.util.List;
 import java.util.Optional;
 
 /** The backups in one line, for the status page. */
@@ -28,6 +30,10 @@ public final class BackupLine {
         .ifPresent(f -> line.append(" The last attempt FAILED. ").append(f.message()));
     Optional.ofNullable(status.offsiteFailure())
         .ifPresent(f -> line.append(" The off-site copy FAILED. ").append(f.message()));
+    List<String> shortened = NodeProblem.shortened(status);
+    if (!shortened.isEmpty()) {
+      line.append(' ').append(NodeProblem.shortenedMessage(shortened));
+    }
     return line.toString();
   }
 }

@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
+import dev.mainstay.operator.etcd.backup.NodeProblem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -52,6 +53,10 @@ public final class BackupMetrics {
         "copies",
         "Proven backups on a node",
         s -> s.nodes().stream().<Row<?>>map(BackupMetrics::copies).toList());
+    add(
+        "history.shortened",
+        "1 if lack of space has cost a node a backup within the last day",
+        s -> s.nodes().stream().<Row<?>>map(BackupMetrics::shortened).toList());
   }
 
   /** {@code status}: null without backups. */
@@ -97,6 +102,10 @@ public final class BackupMetrics {
 
   private static Row<?> copies(NodeBackups node) {
     return Row.of(Tags.of("node", node.name()), node.count());
+  }
+
+  private static Row<?> shortened(NodeBackups node) {
+    return Row.of(Tags.of("node", node.name()), NodeProblem.of(node).historyShortened() ? 1 : 0);
   }
 
   private static Optional<Backup> last(BackupStatus status) {

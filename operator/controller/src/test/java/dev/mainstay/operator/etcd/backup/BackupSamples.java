@@ -43,9 +43,9 @@ public final class BackupSamples {
             "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of());
     var outcome =
         new Outcome(
-            new Task(order, "bucket", null, false, 0),
+            new Task(order, "bucket", null, false, 0, false),
             backup.time(),
-            new TakeResult(null, backup, 1, null, null, null, null, null, false),
+            new TakeResult(null, backup, 1, null, null, null, null, null, false, false),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);

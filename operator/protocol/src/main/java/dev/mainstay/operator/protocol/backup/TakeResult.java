@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldestTime of the oldest proven backup on the node
  * @param provenTools checksum of the tools, if they have restored a backup in this pod
  * @param cannotRestore whether the failure is that etcd's image has no program for a restore
+ * @param historyShortened whether lack of space has cost the node a backup within the last day
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -24,4 +25,5 @@ public record TakeResult(
     @Nullable BackupFailure sealFailure,
     @Nullable String oldestTime,
     @Nullable String provenTools,
-    boolean cannotRestore) {}
+    boolean cannotRestore,
+    boolean historyShortened) {}
