@@ -32,7 +32,7 @@ servers() {
     fake_server 2 "$2"
     fake_server 3 "$3"
   } >/check/servers.cfg
-  haproxy -db -n 100 -f /check/servers.cfg >/check/servers.log 2>&1 &
+  haproxy -db -n 1000 -f /check/servers.cfg >/check/servers.log 2>&1 &
   for _ in {1..100}; do (exec 3<>/dev/tcp/127.0.0.1/1024) 2>/dev/null && break; sleep 0.1; done
 }
 

@@ -1,6 +1,5 @@
 package dev.mainstay.operator.endpoint.dataplane.haproxy;
 
-import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
 import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.millis;
 import static dev.mainstay.operator.protocol.config.ConfigWord.name;
@@ -75,7 +74,7 @@ public final class HaproxyRenderer {
     renderer.global();
     renderer.defaults();
     renderer.api();
-    renderer.backends();
+    new ApiBackends(renderer.file, plan, renderer.checks).write();
     renderer.checks.itself(OWN_SOCKET);
     renderer.answer();
     renderer.health();
@@ -149,60 +148,14 @@ public final class HaproxyRenderer {
                   whole(balancing.maxConnections()),
                   word("}\"")));
           file.line(word("option clitcpka"));
-          file.line(word("clitcpka-idle 30s"));
-          file.line(word("clitcpka-intvl 10s"));
-          file.line(word("clitcpka-cnt 3"));
+          // Linux ignores a count of probes beside tcp-ut. Eight fit into that time.
+          file.line(word("clitcpka-idle 15s"));
+          file.line(word("clitcpka-intvl 2s"));
           // If no API server is ready, clients get the errors of the API servers themselves.
           file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
           file.line(word("default_backend apiservers"));
         },
         word("frontend api"));
-  }
-
-  private void backends() {
-    file.section(
-        () -> {
-          file.line(word("balance"), algorithm());
-          file.line(word("retries 3"));
-          file.line(word("option redispatch 1"));
-          file.line(word("option srvtcpka"));
-          file.line(word("srvtcpka-idle 5s"));
-          file.line(word("srvtcpka-intvl 1s"));
-          file.line(word("srvtcpka-cnt 3"));
-          checks.apiServers();
-          servers();
-        },
-        word("backend apiservers"));
-    file.section(
-        () -> {
-          file.line(word("balance roundrobin"));
-          file.line(word("retries 3"));
-          file.line(word("option redispatch 1"));
-          servers();
-        },
-        word("backend last-resort"));
-  }
-
-  private ConfigWord algorithm() {
-    return switch (balancing.algorithm()) {
-      case LeastConnections -> word("leastconn");
-      case RoundRobin -> word("roundrobin");
-    };
-  }
-
-  /**
-   * The kernel ends a connection when the server has been silent for five seconds although there is
-   * data for it. Otherwise a kubelet whose API server's node has died would hang for 45 seconds.
-   * HAProxy 3.0 accepts {@code tcp-ut} in {@code default-server}, and ignores it there.
-   */
-  private void servers() {
-    for (Backend backend : plan.backends()) {
-      file.line(
-          word("server"),
-          name(backend.name()),
-          addressAndPort(backend.address(), backend.port()),
-          word("tcp-ut 5s"));
-    }
   }
 
   private void answer() {

@@ -1,0 +1,61 @@
+package dev.mainstay.operator.endpoint.dataplane.haproxy;
+
+import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
+import static dev.mainstay.operator.protocol.config.ConfigWord.name;
+import static dev.mainstay.operator.protocol.config.ConfigWord.word;
+
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.protocol.config.ConfigWord;
+import dev.mainstay.operator.protocol.config.ConfigWriter;
+
+/** The sections of haproxy.cfg that lead clients to the API servers. */
+record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
+  /**
+   * The kernel ends a connection when the server has been silent for this long. Otherwise a kubelet
+   * whose API server's node has died would hang for 45 seconds.
+   *
+   * <p>Linux then ignores the count of keepalive probes (tcp_keepalive_timer), so only those that
+   * fit into this time are sent: five, with half a second for late timers. HAProxy 3.0 accepts the
+   * option in {@code default-server}, and ignores it there.
+   */
+  private static final ConfigWord USER_TIMEOUT = word("tcp-ut 5500ms");
+
+  void write() {
+    file.section(
+        () -> {
+          file.line(word("balance"), algorithm());
+          file.line(word("retries 3"));
+          file.line(word("option redispatch 1"));
+          file.line(word("option srvtcpka"));
+          file.line(word("srvtcpka-idle 1s"));
+          file.line(word("srvtcpka-intvl 1s"));
+          checks.apiServers();
+          plan.backends().forEach(backend -> server(backend, USER_TIMEOUT));
+        },
+        word("backend apiservers"));
+    file.section(
+        () -> {
+          file.line(word("balance roundrobin"));
+          file.line(word("retries 3"));
+          file.line(word("option redispatch 1"));
+          plan.backends().forEach(backend -> server(backend, USER_TIMEOUT));
+        },
+        word("backend last-resort"));
+  }
+
+  private ConfigWord algorithm() {
+    return switch (plan.spec().loadBalancer().algorithm()) {
+      case LeastConnections -> word("leastconn");
+      case RoundRobin -> word("roundrobin");
+    };
+  }
+
+  private void server(Backend backend, ConfigWord option) {
+    file.line(
+        word("server"),
+        name(backend.name()),
+        addressAndPort(backend.address(), backend.port()),
+        option);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Applies Linux's rule to HAProxy's timers: the keepalive timer ends a quiet connection if a probe
+ * is unanswered and the user timeout is over.
+ */
+class KeepaliveProbesTest {
+  /** Of 100 packets, three are lost in each direction. */
+  private static final double UNANSWERED = 1 - 0.97 * 0.97;
+
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          SECTION,            OPTION,   DEAD_PEER_MILLIS
+          frontend api,       clitcpka, 40000
+          backend apiservers, srvtcpka, 6000
+          """)
+  void timersTellPacketLossFromADeadPeer(String section, String option, int deadPeerMillis)
+      throws IOException {
+    // Given
+    String config = Files.readString(Path.of("../golden/haproxy/three-nodes/haproxy.cfg"));
+    String text = config.substring(config.indexOf("\n" + section + "\n"));
+    int idle = millis(text, option + "-idle");
+    int interval = millis(text, option + "-intvl");
+
+    // When
+    int probes = Math.max(1, Math.ceilDiv(millis(text, "tcp-ut") - idle, interval));
+
+    // Then
+    assertThat(Math.pow(UNANSWERED, probes) * 60_000 / idle)
+        .as("share of quiet connections that end in a minute")
+        .isLessThan(1e-4);
+    assertThat(idle + probes * interval).isLessThanOrEqualTo(deadPeerMillis);
+  }
+
+  private static int millis(String text, String keyword) {
+    MatchResult time =
+        Pattern.compile(keyword + " (\\d+)(m?s)").matcher(text).results().findFirst().orElseThrow();
+    return Integer.parseInt(time.group(1)) * (time.group(2).equals("s") ? 1000 : 1);
+  }
+}
