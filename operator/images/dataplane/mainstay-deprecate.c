@@ -12,6 +12,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "repeat.h"
+
 static int adds_ipv4_address(const struct msghdr *message) {
   const struct sockaddr_nl *to = message->msg_name;
   if (to == NULL || message->msg_namelen != sizeof *to || to->nl_family != AF_NETLINK || message->msg_iovlen != 1) {
@@ -25,7 +27,11 @@ static int adds_ipv4_address(const struct msghdr *message) {
 
 ssize_t sendmsg(int fd, const struct msghdr *message, int flags) {
   if (!adds_ipv4_address(message)) {
-    return syscall(SYS_sendmsg, fd, message, flags);
+    ssize_t sent = syscall(SYS_sendmsg, fd, message, flags);
+    if (sent > 0) {
+      repeat_advertisement(fd, message, flags);
+    }
+    return sent;
   }
   /* The new attribute comes first, so that the rest needs no padding. */
   struct {

@@ -1,0 +1,4 @@
+#include <sys/socket.h>
+
+/* Sends the message again if it is a VRRP advertisement, and MAINSTAY_REPEAT_ADVERTISEMENTS is set. */
+void repeat_advertisement(int fd, const struct msghdr *message, int flags);
