@@ -275,9 +275,10 @@ spec:
                 properties:
                   algorithm:
                     default: LeastConnections
-                    description: LeastConnections evens out the long watches that make up most of the load; RoundRobin counts new connections only.
+                    description: "LeastConnections evens out the long watches that make up most of the load; RoundRobin counts new connections only. PreferLocal uses the holder's own API server while that can serve, and otherwise works like LeastConnections."
                     enum:
                     - LeastConnections
+                    - PreferLocal
                     - RoundRobin
                     type: string
                   maxConnections:

@@ -23,7 +23,7 @@ spec:
     rise: 2
     timeoutMillis: 3000
   loadBalancer:
-    algorithm: LeastConnections # or RoundRobin
+    algorithm: LeastConnections # or RoundRobin, PreferLocal
     maxConnections: 8000        # of each of the two HAProxy processes of a node
     timeouts:
       connectMillis: 500

@@ -8,11 +8,11 @@ agent() {
     dev.mainstay.operator.agent.runtime.AgentMain >/check/agent.log 2>&1 &
 }
 
-# LINES: of the page /leaving, from now on
+# LINES [PAGE]: of the page /leaving or another one, from now on
 replica() {
   [[ -z ${replica_pid:-} ]] || kill "$replica_pid"
   printf '%s\n' 'frontend replica' ' mode http' ' bind 127.0.0.1:9430' \
-    " http-request return content-type text/plain string \"mainstay-leaving 1\\n$1\\nend\\n\"" >/check/replica.cfg
+    " http-request return content-type text/plain string \"mainstay-${2:-leaving} 1\\n${1:+$1\\n}end\\n\"" >/check/replica.cfg
   haproxy -db -n 100 -f /check/replica.cfg >/dev/null 2>&1 &
   replica_pid=$!
   disown

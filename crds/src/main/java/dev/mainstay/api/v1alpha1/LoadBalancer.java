@@ -13,7 +13,8 @@ public record LoadBalancer(
     @Default("LeastConnections")
         @JsonPropertyDescription(
             "LeastConnections evens out the long watches that make up most of the load;"
-                + " RoundRobin counts new connections only.")
+                + " RoundRobin counts new connections only. PreferLocal uses the holder's own API"
+                + " server while that can serve, and otherwise works like LeastConnections.")
         Algorithm algorithm,
     @Default("8000")
         @Min(100)
@@ -36,7 +37,8 @@ public record LoadBalancer(
   /** How HAProxy chooses the API server for a new connection. */
   public enum Algorithm {
     LeastConnections,
-    RoundRobin
+    RoundRobin,
+    PreferLocal
   }
 
   /** Time limits for the three phases of a connection. */

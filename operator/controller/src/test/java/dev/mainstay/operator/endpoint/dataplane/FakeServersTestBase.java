@@ -18,6 +18,11 @@ abstract class FakeServersTestBase extends ImageTestBase {
       """;
 
   String run(String script, String... options) throws IOException {
+    return runWith("routed", script, options);
+  }
+
+  /** The same with the haproxy.cfg of another golden case. */
+  String runWith(String name, String script, String... options) throws IOException {
     for (String file :
         List.of(
             "src/test/resources/health-check/servers.sh",
@@ -28,7 +33,7 @@ abstract class FakeServersTestBase extends ImageTestBase {
           source, directory.resolve(source.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
     }
     DataPlaneImage.onHost(directory, "sh", "-ec", CERTIFICATES);
-    String golden = Files.readString(Path.of("../golden/haproxy/routed/haproxy.cfg"));
+    String golden = Files.readString(Path.of("../golden/haproxy", name, "haproxy.cfg"));
     // Shorter pauses between the checks only save time.
     Files.writeString(
         directory.resolve("haproxy.cfg"), golden.replaceAll(" inter \\w+", " inter 500ms"));

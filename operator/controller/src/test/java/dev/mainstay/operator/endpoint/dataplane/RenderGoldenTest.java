@@ -33,6 +33,7 @@ class RenderGoldenTest {
           five-nodes-ipv6-slot-3 | edge.site-2 | 3    | 5     | 2001:db8:: | port: 7443, loadBalancer: {maxConnections: 40000}
           health-check           | main        | 0    | 3     | 192.0.2.   | port: 8443, healthCheck: {path: /livez/ping, intervalMillis: 5000, fall: 3, rise: 4, timeoutMillis: 10000}
           health-check-fastest   | main        | 0    | 3     | 192.0.2.   | port: 8443, healthCheck: {intervalMillis: 250}
+          prefer-local           | main        | 0    | 3     | 192.0.2.   | port: 8443, loadBalancer: {algorithm: PreferLocal}
           routed                 | main        | 0    | 3     | 192.0.2.   | provider: KubeVip, kubeVip: {bgp: {asn: 64512, peers: [{address: 192.0.2.1, asn: 64513}]}}
           load-balancer          | main        | 0    | 3     | 192.0.2.   | port: 8443, loadBalancer: {algorithm: RoundRobin, maxConnections: 100, timeouts: {connectMillis: 2000, idleSeconds: 600, closeSeconds: 30}}
           """)

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.endpoint.dataplane.haproxy;
 
 import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
+import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.name;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
+import dev.mainstay.api.v1alpha1.LoadBalancer.Algorithm;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.config.ConfigWord;
@@ -22,9 +24,14 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
   private static final ConfigWord USER_TIMEOUT = word("tcp-ut 5500ms");
 
   void write() {
+    boolean prefersLocal = plan.spec().loadBalancer().algorithm() == Algorithm.PreferLocal;
     file.section(
         () -> {
           file.line(word("balance"), algorithm());
+          if (prefersLocal) {
+            // Holds for the first attempt only. With "backup" on the others, nbsrv would be 1.
+            file.line(word("use-server %[env(NODE_NAME)] if { nbsrv(local) gt 0 }"));
+          }
           file.line(word("retries 3"));
           file.line(word("option redispatch 1"));
           file.line(word("option srvtcpka"));
@@ -42,11 +49,27 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
           plan.backends().forEach(backend -> server(backend, USER_TIMEOUT));
         },
         word("backend last-resort"));
+    if (prefersLocal) {
+      file.section(this::localServer, word("backend local"));
+    }
+  }
+
+  /**
+   * Mirrors the state of this node's API server, and gets no connections. {@code use-server} and
+   * {@code srv_is_up} take a drained server for a usable one, and {@code nbsrv} does not.
+   */
+  private void localServer() {
+    for (Backend backend : plan.backends()) {
+      ConfigWord node = name(backend.name());
+      file.line(joined(word(".if streq(\"${NODE_NAME}\","), node, word(")")));
+      server(backend, joined(word("track apiservers/"), node));
+      file.line(word(".endif"));
+    }
   }
 
   private ConfigWord algorithm() {
     return switch (plan.spec().loadBalancer().algorithm()) {
-      case LeastConnections -> word("leastconn");
+      case LeastConnections, PreferLocal -> word("leastconn");
       case RoundRobin -> word("roundrobin");
     };
   }
