@@ -17,6 +17,7 @@ import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.MaintenanceSection;
 import dev.mainstay.e2e.bench.result.Method;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
+import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.result.Testbed;
 import dev.mainstay.e2e.bench.system.Installation;
@@ -50,7 +51,7 @@ public final class BenchMain {
     this.options = options;
     this.files = new BenchFiles(checkout.resolve("e2e/target/bench"));
     this.page = checkout.resolve("docs/benchmarks.md");
-    this.clients = options.preset() == Preset.CLIENTS || options.preset() == Preset.MAINTENANCE;
+    this.clients = options.preset() != Preset.QUICK && options.preset() != Preset.FAILOVER;
     this.file = options.preset().file();
     this.table = files.table(file);
   }
@@ -118,6 +119,7 @@ public final class BenchMain {
           case QUICK, FAILOVER -> wanted.text() + "\n" + Method.TEXT;
           case CLIENTS -> clientTables(wanted);
           case MAINTENANCE -> MaintenanceSection.table(wanted);
+          case PREFER_LOCAL -> PreferLocalSection.table(wanted);
         },
         machine.text(),
         Machine.load(),
@@ -204,10 +206,11 @@ public final class BenchMain {
     System.out.println(system.label() + ": " + current(system).configuration());
     KubeadmCluster cluster = start(List.of(system));
     boolean rolling = options.preset() == Preset.MAINTENANCE;
+    boolean hostOnly = system.withIpv6() || options.preset() == Preset.PREFER_LOCAL;
     BiFunction<Scenario, Integer, FaultRun> lab =
         rolling
             ? MaintenanceLab.install(system, cluster)::take
-            : ClientsLab.install(system, cluster)::take;
+            : ClientsLab.install(system, cluster, hostOnly)::take;
     for (Turn turn : rolling ? agenda.rowByRow(system) : agenda.roundRobin(system)) {
       if (!timeIsUp()) {
         add(turn, lab.apply(turn.row().key().scenario(), turn.number()), agenda);

@@ -20,8 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** A cluster with one measured system and a worker, in which real clients live through faults. */
-record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation installation) {
+/**
+ * A cluster with one measured system and a worker, in which real clients live through faults.
+ *
+ * @param hostOnly whether only watches on the worker's host are measured. etcd's leader then always
+ *     survives
+ */
+record ClientsLab(
+    KubeadmCluster cluster, MeasuredSystem system, Installation installation, boolean hostOnly) {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -32,11 +38,11 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
   private static final int LEADER_DIES_EVERY = 3;
 
   /** Installs the system in a new cluster, and lets the worker use its address. */
-  static ClientsLab install(MeasuredSystem system, KubeadmCluster cluster) {
+  static ClientsLab install(MeasuredSystem system, KubeadmCluster cluster, boolean hostOnly) {
     Installation installation = system.in(cluster);
-    var lab = new ClientsLab(cluster, system, installation);
-    if (system.withIpv6()) {
-      installation.install(); // Only clients on the worker's host are measured.
+    var lab = new ClientsLab(cluster, system, installation, hostOnly);
+    if (hostOnly) {
+      installation.install();
     } else {
       installation.installForPods();
       NodeComponents.useVirtualIp(
@@ -61,7 +67,7 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     LabNode faulty = scenario == Scenario.OTHER_NODE_KILL ? backups.getLast() : holder;
     LabNode survivor = backups.getFirst();
     boolean leaderDies =
-        !system.withIpv6() && scenario != Scenario.SWITCHOVER && number % LEADER_DIES_EVERY == 0;
+        !hostOnly && scenario != Scenario.SWITCHOVER && number % LEADER_DIES_EVERY == 0;
     if (scenario != Scenario.SWITCHOVER) {
       new EtcdLeader(cluster).moveTo(leaderDies ? faulty : survivor);
     }
@@ -71,10 +77,9 @@ record ClientsLab(KubeadmCluster cluster, MeasuredSystem system, Installation in
     ClientTimes times;
     OutageReport seen;
     List<Instant> moves;
-    try (var clients = new MeasuredClients(cluster, worker(), installation, survivor);
+    try (var clients = new MeasuredClients(cluster, worker(), installation, survivor, hostOnly);
         NeighbourWatch neighbour = NeighbourWatch.start(installation.address())) {
-      clients.open(
-          faulty, system.balancesLoad(), scenario == Scenario.NODE_KILL && !system.withIpv6());
+      clients.open(faulty, system.balancesLoad(), scenario == Scenario.NODE_KILL && !hostOnly);
       try (OutageProbe probe = probe(installation.address(), scenario);
           OutageProbe second =
               installation.secondAddress().map(address -> probe(address, scenario)).orElse(null)) {

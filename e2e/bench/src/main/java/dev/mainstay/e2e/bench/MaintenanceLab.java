@@ -59,7 +59,7 @@ final class MaintenanceLab {
   static MaintenanceLab install(MeasuredSystem system, KubeadmCluster cluster) {
     Installation installation = system.in(cluster);
     installation.installForDrains();
-    return new MaintenanceLab(new ClientsLab(cluster, system, installation));
+    return new MaintenanceLab(new ClientsLab(cluster, system, installation, /* hostOnly= */ false));
   }
 
   /**

@@ -11,7 +11,6 @@ import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.RealClients.Connection;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;
-import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
@@ -46,7 +45,7 @@ final class MeasuredClients implements AutoCloseable {
           .flatMap(group -> group)
           .toList();
 
-  /** To compare the families. In a dual-stack cluster, the second address gets the same clients. */
+  /** In a dual-stack cluster, the second address gets the same clients. */
   private static final List<Planned> HOST_PLAN =
       hostPlan(ClientKind.HOST_WATCH, ClientKind.QUIET_WATCH);
 
@@ -68,9 +67,13 @@ final class MeasuredClients implements AutoCloseable {
   private record Opened(ClientKind kind, Client client) {}
 
   MeasuredClients(
-      KubeadmCluster cluster, LabNode worker, Installation installation, LabNode survivor) {
+      KubeadmCluster cluster,
+      LabNode worker,
+      Installation installation,
+      LabNode survivor,
+      boolean hostOnly) {
     this.installation = installation;
-    plan = cluster.families() == Families.IPV4 ? PLAN : HOST_PLAN;
+    plan = hostOnly ? HOST_PLAN : PLAN;
     clients =
         RealClients.on(cluster, worker, installation.address(), installation.port(), survivor);
     components = new NodeComponents(cluster, worker, survivor);

@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.ClientsSection;
+import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.Arrays;
@@ -21,7 +22,9 @@ public enum Preset {
   /** For {@code make bench-clients}: real clients with Mainstay and two competitors. */
   CLIENTS,
   /** For {@code make bench-maintenance}: planned work with the same three systems. */
-  MAINTENANCE;
+  MAINTENANCE,
+  /** Real clients with the algorithm PreferLocal, the default one, and kube-vip. */
+  PREFER_LOCAL;
 
   /** Returns the name of the file with the runs. */
   public String file() {
@@ -29,12 +32,13 @@ public enum Preset {
       case QUICK, FAILOVER -> BenchFiles.FAILOVER;
       case CLIENTS -> BenchFiles.CLIENTS;
       case MAINTENANCE -> BenchFiles.MAINTENANCE;
+      case PREFER_LOCAL -> BenchFiles.PREFER_LOCAL;
     };
   }
 
   String configuration(MeasuredSystem system) {
     return switch (this) {
-      case QUICK, FAILOVER -> system.configuration();
+      case QUICK, FAILOVER, PREFER_LOCAL -> system.configuration();
       case CLIENTS -> system.configurationForPods();
       case MAINTENANCE -> system.configurationForDrains();
     };
@@ -57,13 +61,14 @@ public enum Preset {
       case FAILOVER -> failover(key);
       case CLIENTS -> clients(key);
       case MAINTENANCE -> maintenance(key);
+      case PREFER_LOCAL -> PreferLocalSection.ROWS.contains(key) ? PreferLocalSection.RUNS : 0;
     };
   }
 
   /** A profile only sets VRRP timers. If no address moves, measuring one profile is enough. */
   private static int failover(RowKey key) {
     if (key.scenario().onlyWithClients()
-        || key.system().withIpv6()
+        || key.system().onlyWithClients()
         || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
     }
@@ -104,7 +109,7 @@ public enum Preset {
   }
 
   String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   static Optional<Preset> find(String label) {

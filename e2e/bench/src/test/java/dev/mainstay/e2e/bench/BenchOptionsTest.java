@@ -56,7 +56,7 @@ class BenchOptionsTest {
     // Then
     assertThat(RowKey.all())
         .filteredOn(key -> !runs.containsKey(key) && !key.scenario().onlyWithClients())
-        .filteredOn(key -> !key.system().withIpv6())
+        .filteredOn(key -> !key.system().onlyWithClients())
         .containsExactlyInAnyOrder(
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.API_SERVER_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.HAPROXY_KILL),
@@ -77,6 +77,16 @@ class BenchOptionsTest {
                 + " kubeadm-document/other-node-kill=7 kubeadm-document/etcd-stop=7"
                 + " mainstay-dual-stack/node-kill=5 mainstay-dual-stack/switchover=5"
                 + " mainstay-ipv6/node-kill=5 mainstay-ipv6/switchover=5");
+  }
+
+  /** {@code make bench-clients} puts its own preset first. */
+  @Test
+  void preferLocalPresetHasFourRows() {
+    // When, Then
+    assertThat(shown(parse("--preset clients --preset prefer-local", null, null)))
+        .isEqualTo(
+            "node-kill=5 mainstay-prefer-local/node-kill=5 mainstay-prefer-local/other-node-kill=5"
+                + " kube-vip-default/other-node-kill=5");
   }
 
   @Test
@@ -131,7 +141,7 @@ class BenchOptionsTest {
           OPTIONS                              | RUNS         | MESSAGE
           --runs                               |              | --runs needs a value
           --fast                               |              | Unknown option --fast
-          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients, maintenance.
+          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients, maintenance, prefer-local.
           --minutes 0                          |              | --minutes: "0" is not a number
           --runs node-kill                     |              | --runs: "node-kill" is not ROW=N
           --runs node-kill=-1                  |              | --runs: "node-kill=-1" is not ROW=N

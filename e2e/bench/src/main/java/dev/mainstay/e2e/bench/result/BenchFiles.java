@@ -23,6 +23,9 @@ public record BenchFiles(Path folder) {
   /** The table of real clients. */
   public static final String CLIENTS = "clients.json";
 
+  /** The table of the algorithm PreferLocal. */
+  public static final String PREFER_LOCAL = "prefer-local.json";
+
   /** The table of planned work. */
   public static final String MAINTENANCE = "maintenance.json";
 
@@ -134,7 +137,8 @@ public record BenchFiles(Path folder) {
             .ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
       }
       String planned = MaintenanceSection.into(before, table(MAINTENANCE));
-      write(page, BenchmarksPage.of(planned, table(FAILOVER), throughput(), idle, clients));
+      String local = PreferLocalSection.into(planned, table(PREFER_LOCAL));
+      write(page, BenchmarksPage.of(local, table(FAILOVER), throughput(), idle, clients));
     } catch (IOException e) {
       throw new LabException("cannot read " + page, e);
     }

@@ -40,6 +40,7 @@ public final class BenchmarksPage {
                 ClientsSection.COMPARISON.replaces(before, ipv4)
                     ? ClientsSection.of(ipv4)
                     : section(before, ClientsSection.HEADING),
+                section(before, PreferLocalSection.HEADING),
                 Ipv6Section.COMPARISON.replaces(before, ipv6)
                     ? Ipv6Section.of(ipv6)
                     : section(before, Ipv6Section.HEADING),

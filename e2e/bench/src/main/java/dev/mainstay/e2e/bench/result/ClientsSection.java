@@ -137,7 +137,7 @@ public final class ClientsSection {
     return text.toString();
   }
 
-  private static int watches(List<FaultTableRow> rows, Ending ending) {
+  static int watches(List<FaultTableRow> rows, Ending ending) {
     return rows.stream()
         .flatMap(row -> row.samples().stream())
         .map(FaultRun::clients)
@@ -149,6 +149,7 @@ public final class ClientsSection {
   static String name(MeasuredSystem system) {
     return switch (system) {
       case MAINSTAY_BALANCED -> "Mainstay";
+      case MAINSTAY_PREFER_LOCAL -> "Mainstay with `PreferLocal`";
       case KUBE_VIP_DEFAULT -> "kube-vip's manifest";
       case KUBEADM_DOCUMENT -> "kubeadm's documented files";
       default -> system.label();

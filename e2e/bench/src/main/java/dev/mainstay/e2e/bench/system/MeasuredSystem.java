@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 public enum MeasuredSystem {
   MAINSTAY_BALANCED("mainstay-balanced", "HAProxyKeepalived", "Balanced"),
   MAINSTAY_FAST("mainstay-fast", "HAProxyKeepalived", "Fast"),
+  MAINSTAY_PREFER_LOCAL("mainstay-prefer-local", "HAProxyKeepalived", "Balanced, PreferLocal"),
   MAINSTAY_KUBE_VIP("mainstay-kube-vip", "KubeVip", "tuned"),
   MAINSTAY_BGP("mainstay-bgp", "KubeVip", "BGP"),
   KUBE_VIP_DEFAULT("kube-vip-default", "kube-vip-manifest", "default"),
@@ -54,7 +55,12 @@ public enum MeasuredSystem {
   /** Images that every node needs for the system's pods. */
   public List<String> images() {
     return switch (this) {
-      case MAINSTAY_BALANCED, MAINSTAY_FAST, MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 -> Mainstay.IMAGES;
+      case MAINSTAY_BALANCED,
+          MAINSTAY_FAST,
+          MAINSTAY_DUAL_STACK,
+          MAINSTAY_IPV6,
+          MAINSTAY_PREFER_LOCAL ->
+          Mainstay.IMAGES;
       case MAINSTAY_KUBE_VIP, MAINSTAY_BGP -> List.of(Mainstay.IMAGE, KubeVip.IMAGE);
       case KUBE_VIP_DEFAULT, KUBE_VIP_TUNED -> List.of(KubeVip.IMAGE);
       case KUBEADM_DOCUMENT -> List.of(KubeadmDocument.IMAGE);
@@ -70,6 +76,9 @@ public enum MeasuredSystem {
       case MAINSTAY_KUBE_VIP ->
           new MainstayInstallation(cluster, cluster.virtualIp(0), KubeVip.Lease.TUNED.spec());
       case MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 -> new MainstayInstallation(cluster, "Balanced");
+      case MAINSTAY_PREFER_LOCAL ->
+          new MainstayInstallation(
+              cluster, cluster.virtualIp(0), "loadBalancer: {algorithm: PreferLocal}");
       case MAINSTAY_BGP -> new BgpInstallation(cluster);
       case KUBE_VIP_DEFAULT ->
           new KubeVipInstallation(cluster, cluster.virtualIp(1), KubeVip.Lease.DEFAULT);
@@ -84,6 +93,8 @@ public enum MeasuredSystem {
     return switch (this) {
       case MAINSTAY_BALANCED, MAINSTAY_FAST, MAINSTAY_DUAL_STACK, MAINSTAY_IPV6 ->
           "spec.failover.profile " + profile + ", everything else by default";
+      case MAINSTAY_PREFER_LOCAL ->
+          "spec.loadBalancer.algorithm PreferLocal, everything else by default";
       case MAINSTAY_KUBE_VIP -> "spec.provider KubeVip, lease 5/3/1 s";
       case MAINSTAY_BGP -> BgpInstallation.CONFIGURATION;
       case KUBE_VIP_DEFAULT -> KubeVipInstallation.configuration(KubeVip.Lease.DEFAULT);
@@ -110,6 +121,9 @@ public enum MeasuredSystem {
     if (withIpv6()) {
       return scenario == Scenario.NODE_KILL || scenario == Scenario.SWITCHOVER;
     }
+    if (this == MAINSTAY_PREFER_LOCAL) {
+      return scenario == Scenario.NODE_KILL || scenario == Scenario.OTHER_NODE_KILL;
+    }
     return switch (scenario) {
       case NODE_KILL, API_SERVER_KILL, OTHER_NODE_KILL, ETCD_STOP -> true;
       case HAPROXY_KILL -> mainstay() || this == MAINSTAY_KUBE_VIP || this == KUBEADM_DOCUMENT;
@@ -122,7 +136,7 @@ public enum MeasuredSystem {
 
   /** Whether clients of the virtual IP reach all API servers, and not only the holder's. */
   public boolean balancesLoad() {
-    return this != KUBE_VIP_DEFAULT && this != KUBE_VIP_TUNED;
+    return this != KUBE_VIP_DEFAULT && this != KUBE_VIP_TUNED && this != MAINSTAY_PREFER_LOCAL;
   }
 
   /** The families of its cluster. It has a virtual IP in each of them. */
@@ -137,6 +151,11 @@ public enum MeasuredSystem {
   /** Whether it is measured only to compare IPv6 with IPv4. */
   public boolean withIpv6() {
     return families().has(Family.IPV6);
+  }
+
+  /** Whether it is left out of the table of new connections. */
+  public boolean onlyWithClients() {
+    return withIpv6() || this == MAINSTAY_PREFER_LOCAL;
   }
 
   /** Whether it works without Mainstay. */
