@@ -65,6 +65,17 @@ public record Histogram(SortedMap<Double, Long> counts) {
     return lower == 0 ? OptionalDouble.empty() : OptionalDouble.of(lower);
   }
 
+  /**
+   * The upper bound of the bucket with the smallest value. It may be infinite; empty if nothing was
+   * counted.
+   */
+  public OptionalDouble smallest() {
+    return counts.entrySet().stream()
+        .filter(bucket -> bucket.getValue() > 0)
+        .mapToDouble(Map.Entry::getKey)
+        .findFirst();
+  }
+
   /** Whether the counters were not reset. A counter never decreases while its process runs. */
   private boolean continues(Histogram earlier) {
     return counts.keySet().equals(earlier.counts.keySet())

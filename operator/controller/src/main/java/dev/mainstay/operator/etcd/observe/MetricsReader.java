@@ -129,7 +129,7 @@ final class MetricsReader {
       source.recent(time).ifPresent(reading -> recent.put(source.member, reading));
       source.measurement().ifPresent(measurements::add);
     }
-    performance = Performance.next(performance, measurements, now);
+    performance = Performance.next(performance, measurements, members.keySet(), now);
     return performance.with(recent);
   }
 

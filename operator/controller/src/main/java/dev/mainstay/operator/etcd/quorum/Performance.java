@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -49,31 +50,39 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
       paces = Map.copyOf(paces);
     }
 
-    private Measured next(MemberMetrics page, Instant now) {
+    private Measured next(MemberMetrics page, Set<Long> answering, Instant now) {
       Map<Latency, Pace> next = new HashMap<>();
       page.histograms()
           .forEach(
               (latency, counts) -> {
                 Histogram before = last.histograms().get(latency);
                 if (before != null) {
+                  Pace pace = paces.getOrDefault(latency, Pace.NONE);
+                  Histogram added = counts.since(before);
+                  Duration limit = Rules.slow(latency.kind());
                   next.put(
                       latency,
-                      paces
-                          .getOrDefault(latency, Pace.NONE)
-                          .next(counts.since(before).quantile(0.99), Rules.slow(latency.kind())));
+                      latency.kind() == Latency.Kind.PEER_ROUND_TRIP
+                          ? pace.afterRoundTrips(added, answering.contains(latency.peer()), limit)
+                          : pace.afterWrites(added, limit));
                 }
               });
       return new Measured(page, now, next);
     }
   }
 
-  /** Adds the pages that have arrived since the last call, oldest first. */
-  public static Performance next(Performance before, Collection<MemberMetrics> pages, Instant now) {
+  /**
+   * Adds the pages that have arrived since the last call, oldest first. {@code answering}: ids of
+   * the members that answer now.
+   */
+  public static Performance next(
+      Performance before, Collection<MemberMetrics> pages, Set<Long> answering, Instant now) {
     Map<Long, Measured> members = new HashMap<>(before.members);
     for (MemberMetrics page : pages) {
       members.compute(
           page.memberId(),
-          (id, known) -> known == null ? new Measured(page, now, Map.of()) : known.next(page, now));
+          (id, known) ->
+              known == null ? new Measured(page, now, Map.of()) : known.next(page, answering, now));
     }
     members.values().removeIf(m -> MemberTrack.heldFor(m.at(), now, Rules.MEASUREMENT_STALE));
     return new Performance(members, Map.of());
@@ -141,25 +150,63 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
    * The recent measurements of one latency.
    *
    * @param p99 99th percentile of the last measurement in seconds; empty if nothing was measured
+   * @param seconds the value of the last measurement that is compared with the limit
    * @param over for each recent measurement whether it was over the limit, oldest first
    * @param slow whether the latency counts as slow; this changes only after most recent
    *     measurements agree
    */
-  record Pace(OptionalDouble p99, List<Boolean> over, boolean slow) {
-    static final Pace NONE = new Pace(OptionalDouble.empty(), List.of(), false);
+  record Pace(OptionalDouble p99, double seconds, List<Boolean> over, boolean slow) {
+    static final Pace NONE = new Pace(OptionalDouble.empty(), 0, List.of(), false);
 
     Pace {
       over = List.copyOf(over);
     }
 
     /** Adds a measurement. An empty one counts as fast, because nobody had to wait. */
-    Pace next(OptionalDouble now, Duration limit) {
+    Pace afterWrites(Histogram added, Duration limit) {
+      OptionalDouble now = added.quantile(0.99);
+      return next(now, now.orElse(0), limit);
+    }
+
+    /**
+     * Adds a measurement of round trips. etcd does not count single ones, but every 30 s the moving
+     * averages of two probers (rafthttp/probing_status.go). Three things in them are not the
+     * network:
+     *
+     * <ul>
+     *   <li>While the peer is away, the last averages are repeated.
+     *   <li>One prober opens a TLS connection each time, which is slow on a busy node. A slow
+     *       network delays both, so the faster one counts.
+     *   <li>A probe that waited for the peer's return counts with the whole outage. The average
+     *       then falls for minutes, by at least one bucket in 30 s. So a value that falls proves
+     *       nothing.
+     * </ul>
+     */
+    Pace afterRoundTrips(Histogram added, boolean peerAnswers, Duration limit) {
+      if (!peerAnswers) {
+        return next(OptionalDouble.empty(), 0, limit);
+      }
+      OptionalDouble now = added.quantile(0.99);
+      double faster = added.smallest().orElse(0);
+      return exceeds(faster, limit) && faster < seconds
+          ? new Pace(now, faster, over, slow)
+          : next(now, faster, limit);
+    }
+
+    private static boolean exceeds(double value, Duration limit) {
+      return value * 1000 > limit.toMillis();
+    }
+
+    private Pace next(OptionalDouble now, double value, Duration limit) {
       List<Boolean> all = new ArrayList<>(over);
-      all.add(now.orElse(0) * 1000 > limit.toMillis());
+      all.add(exceeds(value, limit));
       List<Boolean> last = all.subList(Math.max(0, all.size() - Rules.MEASUREMENTS), all.size());
       long count = last.stream().filter(o -> o).count();
       return new Pace(
-          now, last, slow ? count > Rules.STRAY_MEASUREMENTS : count >= Rules.SLOW_MEASUREMENTS);
+          now,
+          value,
+          last,
+          slow ? count > Rules.STRAY_MEASUREMENTS : count >= Rules.SLOW_MEASUREMENTS);
     }
   }
 }

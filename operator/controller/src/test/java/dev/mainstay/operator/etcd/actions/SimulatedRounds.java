@@ -223,7 +223,7 @@ public final class SimulatedRounds {
         pages.add(new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers, traffic));
       }
     }
-    return Performance.next(Performance.NONE, pages, now)
+    return Performance.next(Performance.NONE, pages, Set.of(), now)
         .with(
             pages.stream()
                 .collect(

@@ -53,7 +53,8 @@ public final class Pages {
   public Performance read(long... from) {
     now = now.plusSeconds(INTERVAL);
     List<MemberMetrics> pages = LongStream.of(from).mapToObj(this::page).toList();
-    performance = Performance.next(performance, pages, now);
+    performance =
+        Performance.next(performance, pages, Set.copyOf(LongStream.of(from).boxed().toList()), now);
     return performance;
   }
 

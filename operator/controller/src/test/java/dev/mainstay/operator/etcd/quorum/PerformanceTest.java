@@ -79,6 +79,54 @@ class PerformanceTest {
     assertThat(!seen.slow(1, kind).isEmpty()).isEqualTo(slow);
   }
 
+  /**
+   * Milliseconds of etcd's two probers in each measurement. The first three rows were recorded with
+   * etcd 3.6 on loopback; 9999 stands for its last bucket.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          CASE,            EVER SLOW, ROUND TRIPS
+          after power off, false,     1638/9999 1638/9999 819/3277 410/1638 205/410 205/205 102/205
+          after a freeze,  false,     9999/9999 9999/9999 1638/1638 819/819 410/410 51/205 51/102
+          busy node,       false,     26/205 26/410 51/819 102/819 102/1638 102/1638 102/819
+          slow network,    true,      205/819 205/819 205/819 205/819 205/819 205/819
+          varying network, true,      410/819 205/819 410/819 205/410 205/819 819/819 410/819 410/819 819/819
+          """)
+  void onlyRoundTripsThatStaySlowCount(String name, boolean everSlow, String roundTrips) {
+    // Given
+    pages.readAll();
+    boolean slow = false;
+
+    // When
+    for (String measurement : roundTrips.split(" ", -1)) {
+      for (String millis : measurement.split("/", -1)) {
+        pages.took(1, TO_THREE, Integer.parseInt(millis) / 1000.0);
+      }
+      slow |= !pages.readAll().slow(1, Kind.PEER_ROUND_TRIP).isEmpty();
+    }
+
+    // Then
+    assertThat(slow).as(name).isEqualTo(everSlow);
+  }
+
+  @Test
+  void repeatedRoundTripToAnAbsentMemberDoesNotCount() {
+    // Given
+    Performance seen = pages.readAll();
+
+    // When
+    for (int i = 0; i < Rules.MEASUREMENTS; i++) {
+      seen = pages.took(1, TO_THREE, 0.4).read(1, 2);
+    }
+
+    // Then
+    assertThat(seen.slow(1, Kind.PEER_ROUND_TRIP)).isEmpty();
+    assertThat(seen.p99(1, Kind.PEER_ROUND_TRIP)).isEmpty();
+  }
+
   @Test
   void onlySlowConnectionIsNamed() {
     // Given
