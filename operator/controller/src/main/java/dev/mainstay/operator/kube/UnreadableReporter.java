@@ -1,16 +1,13 @@
 package dev.mainstay.operator.kube;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.Truth;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -39,29 +36,17 @@ public record UnreadableReporter(KubernetesClient client, EventRecorder events, 
    */
   public void report(CustomResource<?, ?> resource) {
     String message = Unreadable.message(resource).orElseThrow();
-    var json = client.getKubernetesSerialization();
-    // The rest of the status stays: it has the ports, the backups and the permit of a drain.
-    ObjectNode status = json.convertValue(resource, ObjectNode.class).withObjectProperty("status");
-    List<Condition> before =
-        List.of(json.convertValue(status.withArrayProperty("conditions"), Condition[].class));
+    var edit = StatusEdit.of(client, resource);
+    List<Condition> before = edit.conditions();
     long generation = resource.getMetadata().getGeneration();
     List<Condition> after = stalled(before, generation, message);
     if (Set.copyOf(after).equals(Set.copyOf(before))) {
       return;
     }
-    status.put("observedGeneration", generation).putPOJO("conditions", after);
-    forbidDisruption(status);
-    ObjectMeta identity = StatusWriter.identity(resource);
-    identity.setResourceVersion(resource.getMetadata().getResourceVersion());
-    try {
-      StatusWriter.apply(
-          client,
-          json.convertValue(Map.of("metadata", identity, "status", status), resource.getClass()));
+    edit.status().put("observedGeneration", generation);
+    edit.forbidDisruption(REASON, NOT_CHECKED);
+    if (edit.write(after)) {
       events.warning(resource, REASON, message);
-    } catch (KubernetesClientException e) {
-      if (!ServerSideApply.isConflict(e)) {
-        throw e;
-      }
     }
   }
 
@@ -74,16 +59,5 @@ public record UnreadableReporter(KubernetesClient client, EventRecorder events, 
     VERDICT.forEach((type, truth) -> conditions.put(type, truth, REASON, message));
     // Nobody would renew a later release's conditions, and they count towards the CRD's limit.
     return conditions.toList().stream().filter(c -> c.reason().equals(REASON.text())).toList();
-  }
-
-  /** Scripts read these fields of an EtcdTopology before they take a node down. */
-  private static void forbidDisruption(ObjectNode status) {
-    if (status.get("disruption") instanceof ObjectNode disruption) {
-      disruption.put("allowed", false).put("reason", REASON.text()).put("message", NOT_CHECKED);
-      disruption.putArray("nodes");
-    }
-    status
-        .findParents("safeToDisrupt")
-        .forEach(member -> ((ObjectNode) member).put("safeToDisrupt", false));
   }
 }

@@ -151,12 +151,17 @@ final class ApiServers {
    * the JDK's client sends no pings. It uses no proxy, which would be one more thing that can fail.
    */
   KubernetesClient client(String url) {
+    return client(url, Duration.ofSeconds(5));
+  }
+
+  /** The same with another time limit for a request. */
+  KubernetesClient client(String url, Duration timeout) {
     Config config =
         new ConfigBuilder(base)
             .withMasterUrl(url)
             .withHttp2Disable(true)
             .withConnectionTimeout(2000)
-            .withRequestTimeout(5000)
+            .withRequestTimeout(Math.toIntExact(timeout.toMillis()))
             .withRequestRetryBackoffLimit(2)
             .withWatchReconnectInterval(1000)
             .build();

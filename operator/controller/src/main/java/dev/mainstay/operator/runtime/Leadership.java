@@ -6,9 +6,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElector;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,15 +49,17 @@ final class Leadership implements AutoCloseable {
   /**
    * Starts to compete for the lease at once.
    *
+   * @param onLease gets the result of each read of the lease
    * @param reconcilers see {@link Term}
    */
   Leadership(
       KubernetesClient client,
       Settings settings,
       Executor threads,
+      Consumer<Optional<LeaderElectionRecord>> onLease,
       Supplier<AutoCloseable> reconcilers) {
     this.reconcilers = reconcilers;
-    lease = new SeenLease(settings.namespace(), LEASE, settings.pod());
+    lease = new SeenLease(settings.namespace(), LEASE, settings.pod(), onLease);
     var config =
         new LeaderElectionConfigBuilder()
             .withName(LEASE)

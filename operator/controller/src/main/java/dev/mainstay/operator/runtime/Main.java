@@ -39,6 +39,7 @@ public final class Main {
   private final KubeJson kubeJson = new KubeJson();
   private final Probes probes;
   private final LeaderParts leader;
+  private final LeaderWatch leaderWatch;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean ending;
   private final Readiness readiness;
@@ -55,6 +56,7 @@ public final class Main {
     this.api = api;
     probes = new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile());
     leader = new LeaderParts(settings, probes);
+    leaderWatch = new LeaderWatch(settings, probes);
     readiness =
         new Readiness(
             () -> probes.clock.millis() - ManagementFactory.getRuntimeMXBean().getStartTime(),
@@ -89,6 +91,10 @@ public final class Main {
     if (known) {
       probes.watchTargets();
     }
+    Thread watch =
+        Thread.ofVirtual()
+            .name("leader watch")
+            .start(() -> leaderWatch.run(this::servers, this::leading));
     try (HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
       if (known) {
         readiness.reached();
@@ -98,20 +104,14 @@ public final class Main {
         Thread.sleep(500);
       }
     } finally {
+      watch.interrupt();
       ended.countDown();
     }
   }
 
   /** Runs one API session: finds a server, and returns when it is lost. */
   private void session() throws InterruptedException {
-    var servers =
-        new ApiServers(
-            api.get(),
-            () -> ApiServers.inOrder(nodeAddresses().values()),
-            this::excludedAddresses,
-            settings.apiPort(),
-            probes.threads,
-            kubeJson);
+    ApiServers servers = servers();
     Optional<KubernetesClient> client = servers.connect();
     if (client.isEmpty()) {
       return;
@@ -123,6 +123,7 @@ public final class Main {
                 probes.threads,
                 probes.targets,
                 probes::watchTargets,
+                leaderWatch,
                 leader::start);
         var _ =
             new JournalWriter(
@@ -145,6 +146,21 @@ public final class Main {
       probes.knownPools.stop();
       client.get().close();
     }
+  }
+
+  private ApiServers servers() {
+    return new ApiServers(
+        api.get(),
+        () -> ApiServers.inOrder(nodeAddresses().values()),
+        this::excludedAddresses,
+        settings.apiPort(),
+        probes.threads,
+        kubeJson);
+  }
+
+  private boolean leading() {
+    Session open = session;
+    return open != null && open.leading();
   }
 
   /** By name, this node first. */

@@ -11,6 +11,8 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ final class SeenLease extends LeaseLock {
 
   private final String namespace;
   private final String name;
+  private final Consumer<Optional<LeaderElectionRecord>> onRead;
   private @Nullable Lease lease;
 
   /** Whether {@link #lease} is what this replica wrote last. */
@@ -49,10 +52,15 @@ final class SeenLease extends LeaseLock {
   private volatile long answered = System.nanoTime();
   private volatile int failures;
 
-  SeenLease(String namespace, String name, String identity) {
+  SeenLease(
+      String namespace,
+      String name,
+      String identity,
+      Consumer<Optional<LeaderElectionRecord>> onRead) {
     super(namespace, name, identity);
     this.namespace = namespace;
     this.name = name;
+    this.onRead = onRead;
   }
 
   /** Time since this replica began its last successful write of the lease. */
@@ -79,6 +87,7 @@ final class SeenLease extends LeaseLock {
     if (!own) {
       lease = sent(() -> client.leases().inNamespace(namespace).withName(name).get());
     }
+    onRead.accept(Optional.ofNullable(lease).map(this::toRecord));
     if (lease == null) {
       return null;
     }
@@ -104,11 +113,15 @@ final class SeenLease extends LeaseLock {
     if (own && renews(next) && sinceRenewal().compareTo(NEW) < 0) {
       return;
     }
+    // The library would keep the time of an earlier session, which hides that this replica had
+    // stopped.
+    LeaderElectionRecord dated =
+        wasWritten() ? next : next.toBuilder().acquireTime(next.getRenewTime()).build();
     String version = lease == null ? null : lease.getMetadata().getResourceVersion();
     write(
         () ->
             client
-                .resource(toResource(next, getObjectMeta(version)))
+                .resource(toResource(dated, getObjectMeta(version)))
                 .patch(PatchContext.of(PatchType.JSON_MERGE)));
   }
 

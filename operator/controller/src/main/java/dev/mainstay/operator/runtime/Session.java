@@ -32,6 +32,7 @@ final class Session implements AutoCloseable {
       Executor threads,
       Targets targets,
       Runnable onTargets,
+      LeaderWatch leaders,
       BiFunction<KubernetesClient, Nodes, AutoCloseable> reconcilers) {
     this.client = client;
     this.targets = targets;
@@ -41,7 +42,11 @@ final class Session implements AutoCloseable {
     changed();
     this.leadership =
         new Leadership(
-            client, settings, threads, () -> reconcilers.apply(client, inventory.nodes()));
+            client,
+            settings,
+            threads,
+            leaders::saw,
+            () -> reconcilers.apply(client, inventory.nodes()));
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session opened");
   }
 

@@ -95,6 +95,7 @@ public enum EndpointReason implements Reason {
   OUTDATED("Outdated"),
   PORT_NOT_REDIRECTED("PortNotRedirected"),
   RECONCILE_FAILED("ReconcileFailed"),
+  NO_OPERATOR_LEADS("NoOperatorLeads"),
   SPEC_UNREADABLE("SpecUnreadable"),
   // Reasons of Events, and causes of failovers.
   FAILOVER("Failover"),

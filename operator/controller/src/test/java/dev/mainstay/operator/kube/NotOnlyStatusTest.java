@@ -28,6 +28,17 @@ class NotOnlyStatusTest {
     assertThat(new NotOnlyStatus().accept(now, before)).isEqualTo(reconcile);
   }
 
+  @ParameterizedTest
+  @CsvSource({"NoOperatorLeads, true", "RolledOut, false"})
+  void withdrawnStatusStartsAReconcile(String reason, boolean reconcile) {
+    // Given
+    String yaml = "metadata: {uid: a}\nstatus: {conditions: [{type: Ready, reason: " + reason + "}]}";
+    var now = new KubeJson().unmarshal(yaml, ControlPlaneEndpoint.class);
+
+    // Then
+    assertThat(new NotOnlyStatus().accept(now, endpoint("uid: a"))).isEqualTo(reconcile);
+  }
+
   private static ControlPlaneEndpoint endpoint(String metadata) {
     return new KubeJson().unmarshal("metadata: {" + metadata + "}", ControlPlaneEndpoint.class);
   }

@@ -252,7 +252,7 @@ class LeadershipTest {
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     writeLease("b", now);
     KubernetesClient client = client();
-    var lease = new SeenLease(NAMESPACE, Leadership.LEASE, "a");
+    var lease = new SeenLease(NAMESPACE, Leadership.LEASE, "a", _ -> {});
     var _ = lease.get(client);
 
     // When
@@ -261,6 +261,22 @@ class LeadershipTest {
     // Then
     var own = new LeaderElectionRecord("a", Duration.ofSeconds(6), now, now, 1);
     assertThatThrownBy(() -> lease.update(client, own)).hasMessageContaining("Conflict");
+  }
+
+  @Test
+  void newSessionOfTheSameReplicaBeginsANewTerm() {
+    // Given
+    ZonedDateTime earlier = ZonedDateTime.parse("2026-01-01T00:00:00Z");
+    writeLease("a", earlier);
+
+    // When
+    candidate("a", () -> () -> {});
+
+    // Then
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !lease().getSpec().getRenewTime().isEqual(earlier));
+    assertThat(lease().getSpec().getAcquireTime()).isNotEqualTo(earlier);
   }
 
   private Leadership candidate(String pod, Supplier<AutoCloseable> reconcilers) {
@@ -273,7 +289,7 @@ class LeadershipTest {
                 "HOST_IP", "192.0.2.1",
                 "MAINSTAY_DATAPLANE_IMAGE", "mainstay/dataplane:dev",
                 "MAINSTAY_KUBE_VIP_IMAGE", "kube-vip:v1.2.1"));
-    var candidate = new Leadership(client(), settings, threads, reconcilers);
+    var candidate = new Leadership(client(), settings, threads, _ -> {}, reconcilers);
     opened.add(candidate);
     return candidate;
   }

@@ -19,7 +19,7 @@ class SeenLeaseTest {
             .withRequestRetryBackoffLimit(0)
             .build();
     try (var client = new KubernetesClientBuilder().withConfig(closedPort).build()) {
-      var lease = new SeenLease("mainstay-system", Leadership.LEASE, "replica");
+      var lease = new SeenLease("mainstay-system", Leadership.LEASE, "replica", _ -> {});
 
       // When
       for (int i = 0; i < 2; i++) {

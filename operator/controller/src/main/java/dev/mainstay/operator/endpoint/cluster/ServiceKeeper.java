@@ -86,6 +86,7 @@ public final class ServiceKeeper {
       // A failover must be reported also while etcd elects a leader and requests fail.
       boolean nothingToDo =
           has(before, EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP)
+              || has(before, EndpointReason.NO_OPERATOR_LEADS)
               || has(before, EndpointReason.NOT_OBSERVED);
       if (nothingToDo
           && !removing

@@ -52,19 +52,19 @@ final class EventTexts {
    * The parts of a status that are compared.
    *
    * @param failovers number of moves
-   * @param truths state of each condition, by type
+   * @param conditions by type
    * @param answer to a switchover request
    */
   private record Told(
-      long failovers, Map<String, String> truths, Optional<SwitchoverRequest> answer) {
+      long failovers, Map<String, Condition> conditions, Optional<SwitchoverRequest> answer) {
     private static Told of(@Nullable ControlPlaneEndpointStatus status) {
-      Map<String, String> truths = new TreeMap<>();
+      Map<String, Condition> conditions = new TreeMap<>();
       if (status != null && status.conditions() != null) {
-        status.conditions().forEach(c -> truths.put(c.type(), c.status()));
+        status.conditions().forEach(c -> conditions.put(c.type(), c));
       }
       return new Told(
           total(status),
-          truths,
+          conditions,
           Optional.ofNullable(status)
               .map(ControlPlaneEndpointStatus::switchover)
               .map(SwitchoverStatus::request));
@@ -89,7 +89,7 @@ final class EventTexts {
     Optional.ofNullable(now.conditions()).stream()
         .flatMap(List::stream)
         .filter(c -> !QUIET.contains(c.type()))
-        .filter(c -> turned(known.truths().get(c.type()), c.status()))
+        .filter(c -> turned(known.conditions().get(c.type()), c.status()))
         .filter(c -> !warnsDaily(c))
         .map(EventTexts::item)
         .forEach(news::add);
@@ -102,10 +102,16 @@ final class EventTexts {
 
   /**
    * Whether the change deserves an Event. A condition that has not been true yet cannot be lost,
-   * for example while an endpoint is being set up.
+   * for example while an endpoint is being set up. After a time without a leader only what is wrong
+   * is news.
    */
-  private static boolean turned(@Nullable String before, String now) {
-    return before != null && !before.equals(now) && (before.equals("True") || now.equals("True"));
+  private static boolean turned(@Nullable Condition before, String now) {
+    if (before == null || before.status().equals(now)) {
+      return false;
+    }
+    return before.reason().equals(EndpointReason.NO_OPERATOR_LEADS.text())
+        ? now.equals("False")
+        : before.status().equals("True") || now.equals("True");
   }
 
   /** Whether the condition gives a Warning each day, and not only when it changes. */

@@ -43,6 +43,21 @@ class EventTextsTest {
         .isEqualTo(expected == null ? List.of() : List.of(expected));
   }
 
+  @ParameterizedTest
+  @CsvSource({"True, 0", "Unknown, 0", "False, 1"})
+  void newLeaderReportsOnlyWhatIsWrong(String now, int events) {
+    // Given
+    var withdrawn =
+        new Condition("Available", "Unknown", "NoOperatorLeads", "", 1L, "2026-01-01T00:00:00Z");
+
+    // When
+    List<Item> news =
+        EventTexts.of(status(null, withdrawn), status(null, condition("Available", now)));
+
+    // Then
+    assertThat(news).hasSize(events).noneMatch(Item::good);
+  }
+
   @Test
   void eachMoveGivesOneEventWithItsFigures() {
     // Given
