@@ -113,25 +113,10 @@ class FailoverE2E {
     System.out.println("node kill: " + seen.summary());
 
     // Then
-    assertThat(isClose(seen, told.get()))
+    Integer reported = told.get().outageMillis();
+    assertThat(reported != null && seen.confirms(reported))
         .as("resource: %s; probe: %s, lead %d ms", told.get(), seen.summary(), seen.leadMillis())
         .isTrue();
-  }
-
-  /**
-   * Whether both outages differ by at most 20 % or 50 ms, whichever is more. The probe's outage
-   * starts with a request that the holder could not answer any more. So it may start earlier than
-   * the fault by {@link OutageReport#leadMillis}. It is also uncertain by the time that the probe
-   * was late.
-   */
-  private static boolean isClose(OutageReport seen, Failover told) {
-    if (told.outageMillis() == null) {
-      return false;
-    }
-    long longest = seen.longestOutageMillis();
-    long allowed = OutageReport.allowedErrorMillis(longest) + seen.maxLatenessMillis();
-    long more = longest - told.outageMillis();
-    return -allowed <= more && more <= allowed + seen.leadMillis();
   }
 
   /**

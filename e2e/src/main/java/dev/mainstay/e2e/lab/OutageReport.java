@@ -27,6 +27,8 @@ public record OutageReport(
     List<Outage> outages,
     long maxLatenessMillis,
     long medianMillis) {
+  /** Twice the longest lead that was seen, and less than an outage with the profile Balanced. */
+  private static final long MOST_UNCERTAIN_MILLIS = 300;
 
   /**
    * Returns the failures that no move of the address explains. When clients start to send to
@@ -136,6 +138,18 @@ public record OutageReport(
   /** Returns by how much a resource may differ from an outage of the probe: 20 % or 50 ms. */
   public static long allowedErrorMillis(long outageMillis) {
     return Math.max(50, outageMillis / 5);
+  }
+
+  /**
+   * Whether a resource's figure matches the longest outage within {@link #allowedErrorMillis}. The
+   * probe's outage may start early by {@link #leadMillis}, and is uncertain by the time that the
+   * probe was late. These two count only up to a limit, or a busy machine would confirm any figure.
+   */
+  public boolean confirms(long reportedMillis) {
+    long longest = longestOutageMillis();
+    long uncertain = maxLatenessMillis + (reportedMillis < longest ? leadMillis() : 0);
+    return Math.abs(longest - reportedMillis)
+        <= allowedErrorMillis(longest) + Math.min(uncertain, MOST_UNCERTAIN_MILLIS);
   }
 
   /** Returns the number of failed attempts. */

@@ -115,6 +115,31 @@ class OutageReportTest {
     assertThat(OutageReport.of(attempts(attempts), 0).leadMillis()).isEqualTo(lead);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          OUTAGE, LEAD, LATE, REPORTED, CONFIRMED
+          400,    0,    0,    320,      true
+          400,    0,    0,    319,      false
+          500,    140,  0,    300,      true
+          500,    140,  0,    601,      false
+          500,    0,    100,  700,      true
+          1000,   900,  0,    500,      true
+          1000,   900,  0,    499,      false
+          400,    0,    5000, 0,        false
+          400,    0,    5000, 781,      false
+          """)
+  void toleranceForAReportedOutageHasALimit(
+      int outage, int lead, int late, int reported, boolean confirmed) {
+    // Given
+    String attempts = "." + "c".repeat(lead / 20) + "x".repeat((outage - lead) / 20) + ".";
+
+    // Then
+    assertThat(OutageReport.of(attempts(attempts), late).confirms(reported)).isEqualTo(confirmed);
+  }
+
   @RepeatedTest(20)
   void orderOfAttemptsDoesNotMatter(RepetitionInfo round) {
     // Given
