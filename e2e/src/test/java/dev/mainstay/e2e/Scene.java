@@ -15,6 +15,7 @@ import dev.mainstay.e2e.lab.OutageReport.Attempt;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -197,6 +198,22 @@ final class Scene implements AutoCloseable {
   /** Returns all nodes that had the address at any time. Works only after {@link #whole}. */
   Set<String> everHeld() {
     return Objects.requireNonNull(timeline, "the scene is not over").everHeld();
+  }
+
+  /**
+   * Returns the nodes that had the address one after the other, without those that only took it
+   * during an election. Works only after {@link #whole}.
+   */
+  List<String> successiveHolders() {
+    List<String> holders = new ArrayList<>();
+    for (var span : Objects.requireNonNull(timeline, "the scene is not over").spans()) {
+      if (span.nodes().size() == 1
+          && span.millis() > ADVERTISEMENT_INTERVAL.toMillis()
+          && (holders.isEmpty() || !span.nodes().contains(holders.getLast()))) {
+        holders.addAll(span.nodes());
+      }
+    }
+    return holders;
   }
 
   /** Asserts that no kernel ever lost the address, or got it. Works only after {@link #whole}. */

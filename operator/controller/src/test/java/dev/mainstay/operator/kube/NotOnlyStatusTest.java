@@ -32,7 +32,8 @@ class NotOnlyStatusTest {
   @CsvSource({"NoOperatorLeads, true", "RolledOut, false"})
   void withdrawnStatusStartsAReconcile(String reason, boolean reconcile) {
     // Given
-    String yaml = "metadata: {uid: a}\nstatus: {conditions: [{type: Ready, reason: " + reason + "}]}";
+    String yaml =
+        "metadata: {uid: a}\nstatus: {conditions: [{type: Ready, reason: " + reason + "}]}";
     var now = new KubeJson().unmarshal(yaml, ControlPlaneEndpoint.class);
 
     // Then
