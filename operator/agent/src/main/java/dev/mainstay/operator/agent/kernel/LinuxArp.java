@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -78,10 +79,7 @@ public final class LinuxArp implements Arp {
     List<Reply> replies = new ArrayList<>(ipv6.replies());
     try {
       for (int i = 0; socket != null && i < MOST_FRAMES; i++) {
-        ByteBuffer frame = socket.receive().order(ByteOrder.BIG_ENDIAN);
-        if (frame.limit() >= END && frame.getShort(OPERATION) == REPLY) {
-          replies.add(reply(frame));
-        }
+        reply(socket.receive().array()).ifPresent(replies::add);
       }
     } catch (IOException e) {
       // No more frames are waiting.
@@ -89,13 +87,16 @@ public final class LinuxArp implements Arp {
     return replies;
   }
 
-  private static Reply reply(ByteBuffer received) {
-    byte[] frame = new byte[END];
-    received.get(frame);
-    return new Reply(
-        IpAddress.of(Arrays.copyOfRange(frame, SENDER_IP, TARGET_MAC)),
-        MAC.formatHex(frame, SENDER_MAC, SENDER_IP),
-        MAC.formatHex(frame, TARGET_MAC, TARGET_IP));
+  /** Empty unless the frame is a whole reply. */
+  static Optional<Reply> reply(byte[] frame) {
+    if (frame.length < END || ByteBuffer.wrap(frame).getShort(OPERATION) != REPLY) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Reply(
+            IpAddress.of(Arrays.copyOfRange(frame, SENDER_IP, TARGET_MAC)),
+            MAC.formatHex(frame, SENDER_MAC, SENDER_IP),
+            MAC.formatHex(frame, TARGET_MAC, TARGET_IP)));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
 import dev.mainstay.operator.agent.kernel.NeighbourDiscovery;
 import dev.mainstay.operator.agent.kernel.NftRules;
+import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -40,7 +41,7 @@ public final class LocalNode implements Node {
   /** {@code millis}: a clock that never jumps. */
   public LocalNode(LongSupplier millis) {
     questions = new Questions(millis);
-    connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000);
+    connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000, AnswerLimit.SMALL);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.mainstay.operator.agent.runtime.Workers;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.watchdog.NotifyFifoReader;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
+import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PeerReport;
@@ -75,7 +76,7 @@ public final class PoolProcess {
             this::log);
     tokens = root.resolve("etc/mainstay/token/accepted");
     changes = new Changes(PoolAgent.offered(root));
-    var connections = new ConnectionPool(() -> clock.millis() * 1_000_000);
+    var connections = new ConnectionPool(() -> clock.millis() * 1_000_000, AnswerLimit.SMALL);
     ProxyWatch.Client client =
         (server, path) -> connections.answer(server, path, "", PROXY_PATIENCE);
     health = new ProxyHealth(host, root, client);
@@ -86,7 +87,8 @@ public final class PoolProcess {
             clock);
     sources = new SourceWatch(host, this::wakeIfChanged);
     PeerPages peerPages =
-        PeerPages.overHttp(host.slot().statusPort(), PeerReport.PATH, clock::millis);
+        PeerPages.overHttp(
+            host.slot().statusPort(), PeerReport.PATH, AnswerLimit.SMALL, clock::millis);
     var peers =
         new PeerWatch(
             (source, peer) -> peerPages.fetch(source, peer, HostFiles.acceptedTokens(tokens)),

@@ -80,8 +80,8 @@ public final class AgentMain {
         new NodePages(
             node,
             () -> figures.text() + deadConnections.metrics(),
-            new LoadBalancerPage(slot.healthPortA()),
-            new LoadBalancerPage(slot.healthPortB()),
+            new LoadBalancerPage(slot.healthPortA(), clock::millis),
+            new LoadBalancerPage(slot.healthPortB(), clock::millis),
             deadConnections::clientsPage);
     changes = new Changes(configurations, files.folder().resolve("vrrp"));
   }

@@ -19,6 +19,7 @@ import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
+import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
@@ -58,7 +59,8 @@ final class DeadConnections {
     this.machine = machine;
     own = new OwnClients(machine, tcp, held);
     PeerPages peers =
-        PeerPages.overHttp(machine.slot().statusPort(), "/clients", machine.time()::millis);
+        PeerPages.overHttp(
+            machine.slot().statusPort(), "/clients", AnswerLimit.CLIENTS, machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
     var loadBalancers = new Haproxies(machine);
     var network = new LocalNetwork();

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
@@ -23,12 +24,12 @@ public interface PeerPages {
   Optional<String> fetch(IpAddress source, IpAddress peer, List<String> digests);
 
   /** {@code millis}: a clock that never jumps. */
-  static PeerPages overHttp(int port, String path, LongSupplier millis) {
+  static PeerPages overHttp(int port, String path, AnswerLimit limit, LongSupplier millis) {
     Map<IpAddress, ConnectionPool> bySource = new ConcurrentHashMap<>();
     return (source, peer, digests) ->
         bySource
             .computeIfAbsent(
-                source, own -> new ConnectionPool(() -> millis.getAsLong() * 1_000_000, own))
+                source, own -> new ConnectionPool(() -> millis.getAsLong() * 1_000_000, limit, own))
             .page(
                 peer.socket(port),
                 path,

@@ -1,12 +1,15 @@
 package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +25,8 @@ class LoadBalancerPageTest {
           HTTP/1.1 200 OK~~up 1                                                       | 200  | up 1
           HTTP/1.1 200 OK~Transfer-Encoding: chunked~~4~up 1~6~ down ~0~~             | 200  | 'up 1 down '
           HTTP/1.1 200 OK~transfer-encoding: chunked~~ff~cut                          | 200  | cut
+          HTTP/1.1 200 OK~transfer-encoding: chunked~~7fffffff~cut                    | 200  | cut
+          HTTP/1.1 200 OK~transfer-encoding: chunked~~2~up~-1~x                       | 200  | up
           HTTP/1.1 503 Service Unavailable~~                                          | 503  | 'this load balancer has no metrics '
           nonsense                                                                    | 503  | 'this load balancer has no metrics '
           """)
@@ -31,13 +36,25 @@ class LoadBalancerPageTest {
       CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, answer));
 
       // When
-      Page page = new LoadBalancerPage(server.getLocalPort()).get();
+      Page page = new LoadBalancerPage(server.getLocalPort(), () -> 0).get();
 
       // Then
       served.join();
       assertThat(page.code()).isEqualTo(code);
       assertThat(page.body().replace('\n', ' ')).isEqualTo(body);
     }
+  }
+
+  @ParameterizedTest(name = "{0} bytes, and {1} ms for each read")
+  @CsvSource({"1048577, 0", "100000, 4000"})
+  void tooLargeOrTricklingAnswerIsGivenUp(int bytes, int millis) {
+    // Given
+    var clock = new AtomicLong();
+    var page = new LoadBalancerPage(0, () -> clock.addAndGet(millis));
+
+    // When, Then
+    assertThatThrownBy(() -> page.answer(new ByteArrayInputStream(new byte[bytes])))
+        .isInstanceOf(IOException.class);
   }
 
   private static void serve(ServerSocket server, String answer) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.HttpConnection;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -25,6 +26,9 @@ final class AnswerPort implements VipWatch.Line {
 
   /** With HTTP/1.0, HAProxy closes the connection after the answer. */
   private static final String REQUEST = "GET /whoami HTTP/1.0\r\n\r\n";
+
+  /** Of a Node. The name is kept with each move, and written into the status. */
+  private static final int LONGEST_NAME = 253;
 
   private final InetSocketAddress target;
   private final ExecutorService threads;
@@ -89,18 +93,20 @@ final class AnswerPort implements VipWatch.Line {
   private Optional<String> answerSince(long started) {
     long end = started + TIMEOUT.toNanos();
     try (var connection = new HttpConnection(target, null, nanos, end)) {
-      HttpConnection.Answer answer = connection.ask(REQUEST, end);
+      HttpConnection.Answer answer = connection.ask(REQUEST, AnswerLimit.SMALL, end);
       return answer.status() == 200 ? firstWord(answer.body()) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // all failures count as no answer
     }
   }
 
-  private static Optional<String> firstWord(String body) {
+  static Optional<String> firstWord(String body) {
     // A regular expression would need a quarter of the CPU of a question.
     String words = body.strip();
     int end = words.indexOf(' ');
     String holder = end < 0 ? words : words.substring(0, end);
-    return holder.isEmpty() ? Optional.empty() : Optional.of(holder);
+    return holder.isEmpty() || holder.length() > LONGEST_NAME
+        ? Optional.empty()
+        : Optional.of(holder);
   }
 }

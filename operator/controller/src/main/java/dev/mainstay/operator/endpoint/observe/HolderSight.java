@@ -6,6 +6,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,6 +41,8 @@ public record HolderSight(
     kernels = kernels == null ? Map.of() : Map.copyOf(kernels);
     heard = heard == null ? Set.of() : Set.copyOf(heard);
     clientPorts = clientPorts == null ? Map.of() : Map.copyOf(clientPorts);
+    claims.values().forEach(nodes -> nodes.forEach(Objects::requireNonNull));
+    kernels.values().forEach(nodes -> nodes.forEach(Objects::requireNonNull));
   }
 
   /** A sight that concerns only the holders. */

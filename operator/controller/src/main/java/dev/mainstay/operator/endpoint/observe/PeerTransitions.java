@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetSocketAddress;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,7 +82,10 @@ public final class PeerTransitions {
   public record Observations(
       String observer, Map<String, List<Transition>> endpoints, Map<String, HolderSight> holders) {
     public Observations {
+      requireNonNull(observer, "observer");
+
       endpoints = endpoints == null ? Map.of() : Map.copyOf(endpoints);
+      endpoints.values().forEach(moves -> moves.forEach(Objects::requireNonNull));
       holders = holders == null ? Map.of() : Map.copyOf(holders);
     }
   }

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
@@ -9,6 +11,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PortCheck(int port, Result result, boolean local) {
+
+  public PortCheck {
+    requireNonNull(result, "result");
+  }
+
   /** How far a connection got. */
   public enum Result {
     /** There were too few attempts to tell. */

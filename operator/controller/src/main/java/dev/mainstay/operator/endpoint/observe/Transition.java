@@ -1,6 +1,9 @@
 package dev.mainstay.operator.endpoint.observe;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,14 @@ public record Transition(
     @Nullable Integer outageMillis,
     int failedAttempts,
     String observer) {
+
+  public Transition {
+    requireNonNull(address, "address");
+    requireNonNull(to, "to");
+    requireNonNull(observer, "observer");
+    Timestamps.check(at);
+  }
+
   /** The outage; null for a replica on the old or the new holder, which its own kernel answers. */
   public @Nullable Integer independentOutageMillis() {
     return independentOutageMillis(from, to);

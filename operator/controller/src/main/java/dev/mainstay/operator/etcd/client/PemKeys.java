@@ -32,13 +32,28 @@ final class PemKeys {
   private static final int OCTET_STRING = 0x04;
   private static final int CURVE = 0xa0;
 
+  /** An RSA key of 16 384 bits has 13 KiB. */
+  private static final int LONGEST_BLOCK = 32 << 10;
+
+  static final String OVERSIZED = "a PEM block is larger than 32 KiB";
+
   private PemKeys() {}
+
+  /** The JDK's time for nested elements without a length grows with the square of their number. */
+  static boolean hasOversizedBlock(String pem) {
+    return Pattern.compile("-----END")
+        .splitAsStream(pem)
+        .anyMatch(block -> block.length() > LONGEST_BLOCK);
+  }
 
   /**
    * Returns the first private key in the text. Throws if it is encrypted, damaged or of an unknown
    * kind.
    */
   static PrivateKey parse(String pem) throws GeneralSecurityException {
+    if (hasOversizedBlock(pem)) {
+      throw new InvalidKeySpecException(OVERSIZED);
+    }
     Matcher block = BLOCK.matcher(pem);
     if (!block.find()) {
       throw new InvalidKeySpecException("no unencrypted PRIVATE KEY block");

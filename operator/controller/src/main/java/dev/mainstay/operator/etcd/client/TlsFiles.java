@@ -167,6 +167,9 @@ public record TlsFiles(
 
   /** The certificates of a PEM file, in its order. */
   public static X509Certificate[] parse(byte[] pem) throws CertificateException {
+    if (PemKeys.hasOversizedBlock(new String(pem, StandardCharsets.ISO_8859_1))) {
+      throw new CertificateException(PemKeys.OVERSIZED);
+    }
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(pem))
         .stream()

@@ -1,9 +1,12 @@
 package dev.mainstay.operator.etcd.cure;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +40,13 @@ public record Cure(
   private static final int LONGEST_ERROR = 300;
 
   public Cure {
+    requireNonNull(phase, "phase");
+    requireNonNull(message, "message");
+    requireNonNull(error, "error");
+    Timestamps.check(began);
+    if (compacted != null) {
+      Timestamps.check(compacted);
+    }
     calls = List.copyOf(calls);
   }
 
@@ -54,6 +64,10 @@ public record Cure(
 
   /** A change of etcd. {@code member} is 0 if it is for all members. */
   public record Call(Kind kind, long member) {
+    public Call {
+      requireNonNull(kind, "kind");
+    }
+
     /** In the order of a cure. */
     public enum Kind {
       COMPACT,

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.client;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,8 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +94,30 @@ class TlsFilesTest {
 
     // When, Then
     assertRefused("Secret mainstay-system/etcd-client: ca.crt holds no certificate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ca.crt, CERTIFICATE, holds no certificate", "tls.key, PRIVATE KEY, cannot be used"})
+  void deeplyNestedBlockIsNotParsed(String file, String kind, String problem) throws IOException {
+    // Given
+    place("ca", "client", "client");
+    byte[] nested = HexFormat.of().parseHex("3080".repeat(30_000) + "0000".repeat(30_000));
+    Files.writeString(
+        folder().resolve(file),
+        "-----BEGIN %s-----\n%s\n-----END %s-----\n"
+            .formatted(kind, Base64.getEncoder().encodeToString(nested), kind));
+
+    // When, Then
+    assertRefused(
+        "Secret mainstay-system/etcd-client: %s %s: a PEM block is larger"
+            .formatted(file, problem));
+  }
+
+  @Test
+  void bundleOfManyCertificatesIsRead() throws Exception {
+    String bundle = Files.readString(TestTls.SOURCE.resolve("ca.crt")).repeat(200);
+
+    assertThat(TlsFiles.parse(bundle.getBytes(ISO_8859_1))).hasSize(200);
   }
 
   @Test

@@ -23,17 +23,23 @@ public final class ConnectionPool {
   private static final Duration KEPT = Duration.ofSeconds(5);
 
   private final LongSupplier nanos;
+  private final AnswerLimit limit;
   private final @Nullable IpAddress source;
   private final Map<InetSocketAddress, Idle> idle = new ConcurrentHashMap<>();
 
-  /** {@code nanos}: monotonic nanoseconds. */
+  /** For the operator. {@code nanos}: monotonic nanoseconds. */
   public ConnectionPool(LongSupplier nanos) {
-    this(nanos, null);
+    this(nanos, AnswerLimit.LARGE);
+  }
+
+  public ConnectionPool(LongSupplier nanos, AnswerLimit limit) {
+    this(nanos, limit, null);
   }
 
   /** {@code source}: own address of all connections; null leaves the choice to the kernel. */
-  public ConnectionPool(LongSupplier nanos, @Nullable IpAddress source) {
+  public ConnectionPool(LongSupplier nanos, AnswerLimit limit, @Nullable IpAddress source) {
     this.nanos = nanos;
+    this.limit = limit;
     this.source = source;
   }
 
@@ -84,7 +90,7 @@ public final class ConnectionPool {
   private Optional<HttpConnection.Answer> ask(
       InetSocketAddress server, HttpConnection connection, String request, long end) {
     try {
-      HttpConnection.Answer answer = connection.ask(request, end);
+      HttpConnection.Answer answer = connection.ask(request, limit, end);
       Idle other = idle.put(server, new Idle(connection, nanos.getAsLong()));
       if (other != null) {
         other.connection().close();

@@ -23,9 +23,6 @@ public final class HttpConnection implements AutoCloseable {
   private static final String END_OF_HEAD = "\r\n\r\n";
   private static final int LONGEST_HEAD = 8192;
 
-  /** Many times the size of an ordinary answer. */
-  private static final int LONGEST_BODY = 1 << 20;
-
   private final Socket socket = new Socket(Proxy.NO_PROXY);
   private final LongSupplier nanos;
 
@@ -60,8 +57,19 @@ public final class HttpConnection implements AutoCloseable {
    *
    * @param end time until which the answer must be complete
    */
-  public Answer ask(String request, long end) throws IOException {
+  public Answer ask(String request, AnswerLimit limit, long end) throws IOException {
     socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+    return read((buffer, from) -> more(buffer, from, end), limit);
+  }
+
+  /** Where the bytes of an answer come from. */
+  public interface Source {
+    /** Adds at least one byte to the buffer, and returns their number. Throws at the end. */
+    int more(byte[] buffer, int from) throws IOException;
+  }
+
+  /** Reads one answer. Throws IOException if it is damaged, incomplete or above the limit. */
+  public static Answer read(Source source, AnswerLimit limit) throws IOException {
     byte[] read = new byte[4096];
     int length = 0;
     int body = 0; // where it begins; 0 until the head is complete
@@ -69,16 +77,16 @@ public final class HttpConnection implements AutoCloseable {
     int status = 0;
     while (length < total) {
       if (length == read.length) {
-        read = Arrays.copyOf(read, 2 * length);
+        read = Arrays.copyOf(read, Math.min(2 * length, total));
       }
-      length += more(read, length, end);
+      length += source.more(read, length);
       if (body == 0) {
         String text = new String(read, 0, length, StandardCharsets.ISO_8859_1);
         int endOfHead = text.indexOf(END_OF_HEAD);
         if (endOfHead >= 0) {
           body = endOfHead + END_OF_HEAD.length();
           Matcher head = HEAD.matcher(text.substring(0, body));
-          if (!head.matches() || Integer.parseInt(head.group(2)) > LONGEST_BODY) {
+          if (!head.matches() || Integer.parseInt(head.group(2)) > limit.bytes()) {
             throw new IOException("the answer is not HTTP/1.1, has no length or is too long");
           }
           status = Integer.parseInt(head.group(1));
@@ -88,6 +96,7 @@ public final class HttpConnection implements AutoCloseable {
         }
       }
     }
+    limit.checkItems(read, body, total);
     return new Answer(status, new String(read, body, total - body, StandardCharsets.UTF_8));
   }
 

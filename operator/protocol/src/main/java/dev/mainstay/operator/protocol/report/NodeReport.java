@@ -1,5 +1,7 @@
 package dev.mainstay.operator.protocol.report;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -10,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,7 @@ public record NodeReport(
     listening = listening == null ? List.of() : List.copyOf(listening);
     woken = woken == null ? Map.of() : Map.copyOf(woken);
     alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
+    alsoAnswering.values().forEach(machines -> machines.forEach(Objects::requireNonNull));
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
     drained = drained == null ? null : List.copyOf(drained);
   }
@@ -103,6 +107,11 @@ public record NodeReport(
       boolean present) {
     /** The state of a drained node that has stopped announcing the address by BGP. */
     public static final String WITHDRAWN = "WITHDRAWN";
+
+    public Vrrp {
+      requireNonNull(address, "address");
+      requireNonNull(state, "state");
+    }
 
     /** Whether the nodes announce the address by BGP. Then several of them have it. */
     public boolean routed() {
@@ -177,6 +186,8 @@ public record NodeReport(
   public record Nic(
       String name, @Nullable String mac, List<IpPrefix> addresses, List<IpAddress> unstable) {
     public Nic {
+      requireNonNull(name, "name");
+
       addresses = List.copyOf(addresses);
       unstable = List.copyOf(unstable);
     }
