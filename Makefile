@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos verify demo bench bench-clients bench-maintenance bench-failover bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -51,6 +51,9 @@ e2e-version: ## a new cluster, a node kill, a power loss and Helm 3 and 4 with a
 
 chaos: ## overlapping random faults under load, with all features on: make chaos SEED=1 MINUTES=30 (SEED=1,2,3,4 runs each on one cluster)
 	@bash $(LAB)/prepare.sh test-tools && bash $(LAB)/main.sh dev.mainstay.e2e.chaos.ChaosMain '$(or $(SEED),1)' '$(or $(MINUTES),30)'
+
+fuzz: ## random input for Mainstay's own parsers, two minutes for each target: make fuzz [TARGET=Http] [DURATION=120]
+	@bash $(LAB)/fuzz.sh '$(or $(DURATION),120)' $(TARGET)
 
 verify: ## format, linters, and the tests that need no Docker
 	@bash $(LAB)/preflight.sh verify && bash $(LAB)/run.sh ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons

@@ -57,6 +57,7 @@
     <archunit.version>1.5.0</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <helm-java.version>0.0.21</helm-java.version>
+    <jazzer.version>0.30.0</jazzer.version>
   </properties>
 
   <dependencyManagement>
@@ -420,6 +421,18 @@
       <build>
         <directory>${project.basedir}/target/unchecked</directory>
       </build>
+    </profile>
+    <profile>
+      <!-- For make fuzz. The targets use no class of Jazzer, so other builds do not download it. -->
+      <id>fuzz</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>
