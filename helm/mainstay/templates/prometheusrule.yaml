@@ -47,7 +47,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} refuses every write, because its database is full.
-      description: The API server can only read. Compact etcd, defragment each member, then disarm the alarm NOSPACE. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the steps.
+      description: The API server can only read. Compact etcd, defragment each member, then disarm the alarm NOSPACE. Defragmenting etcd before 3.5.23, or 3.6.0 to 3.6.4, can damage data, so raise the quota there instead. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the steps.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdreadonly
   - alert: MainstayEtcdQuorumLost
     expr: max by (topology) (mainstay_etcd_quorum_available) == 0
@@ -112,7 +112,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The database of etcd {{ "{{ $labels.name }}" }} is nearly full.
-      description: When it is full, etcd refuses every write. Compact and defragment it, look for what writes so much, or raise the quota.
+      description: When it is full, etcd refuses every write. Compact and defragment it, look for what writes so much, or raise the quota. Defragmenting etcd before 3.5.23, or 3.6.0 to 3.6.4, can damage data, so raise the quota there instead.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdquotahigh
   - alert: MainstayEtcdMembershipWrong
     expr: max by (kind, name, reason) (mainstay_condition{type="MembershipConsistent",status="False"}) == 1

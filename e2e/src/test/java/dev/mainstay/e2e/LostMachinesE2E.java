@@ -70,6 +70,7 @@ class LostMachinesE2E {
     for (String step : List.of("fetch", "restore", "Nodes")) {
       first.follow("offsite-restore.md", "On the first new machine: " + step);
     }
+    first.follow("replace-node.md", "Register a control-plane Node again, as root on its machine");
     String fetched = first.run("cat " + ENCRYPTION_FILE) + "\n";
     machines.others(first.node()).forEach(node -> machines.write(node, ENCRYPTION_FILE, fetched));
     NewCluster.on(machines).join(); // without waiting for Mainstay
