@@ -4,7 +4,6 @@ import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.actions.Attempts;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
-import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.cure.Cure;
 import dev.mainstay.operator.etcd.cure.Cure.Call;
 import dev.mainstay.operator.etcd.cure.Cure.Phase;
@@ -145,8 +144,7 @@ final class CureRunner {
       return true;
     } catch (EtcdCallException e) {
       if (!closed) {
-        String error =
-            e.failure() == Failure.UNREACHABLE ? Cure.CUT_OFF : String.valueOf(e.getMessage());
+        String error = e.cutOff() ? Cure.CUT_OFF : String.valueOf(e.getMessage());
         with.cures().keep(topology, own().withError(error));
       }
       return false;

@@ -6,6 +6,8 @@ import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.operator.etcd.client.EtcdCallException;
+import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.cure.Cure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +61,7 @@ class CureTest {
           data 80          | compact                       | Failed    | cp-2 uses 80 MiB of its quota of 100 MiB
           no-room 3        | compact cp-2 cp-3             | Failed    | cp-3 did not shrink its file (no space left
           killed 3         | compact cp-2 cp-3             | Failed    | cp-3 stopped during its defragmentation, most likely killed by the kubelet
+          terminated 2     | compact cp-2                  | Failed    | cp-2 stopped during its defragmentation
           drops 3          | ''                            | Failed    | did not compact in 3 tries
           """)
   void oneReplicaCuresOrSaysWhyItStopped(String fault, String changes, Result result, String text)
@@ -281,7 +284,16 @@ class CureTest {
       case "drops" -> etcd.drops = Integer.parseInt(words[1]);
       case "down" -> etcd.down.add(Long.valueOf(words[1]));
       case "no-room" -> etcd.noRoom.add(Long.valueOf(words[1]));
-      case "killed" -> etcd.killed.add(Long.valueOf(words[1]));
+      case "killed" ->
+          etcd.stopped.put(
+              Long.valueOf(words[1]),
+              new EtcdCallException(Failure.UNREACHABLE, "the connection failed", null));
+      // As recorded from etcd 3.6 after SIGTERM.
+      case "terminated" ->
+          etcd.stopped.put(
+              Long.valueOf(words[1]),
+              new EtcdCallException(
+                  Failure.ERROR, "HTTP status code 200\ninvalid content-type: null", null));
       case "version" -> etcd.version = words[1];
       case "slow" -> etcd.slow = true;
       case "corrupt" -> etcd.corrupt = true;

@@ -28,8 +28,8 @@ final class FullEtcd extends InstantEtcd {
   final Set<Long> down = new HashSet<>();
   final Set<Long> noRoom = new HashSet<>();
 
-  /** Members that the kubelet kills during a defragmentation. */
-  final Set<Long> killed = new HashSet<>();
+  /** By member that the kubelet stops during a defragmentation, how the call ends. */
+  final Map<Long, EtcdCallException> stopped = new HashMap<>();
 
   /** Members that are still being defragmented. */
   final Set<Long> busy = new HashSet<>();
@@ -94,8 +94,8 @@ final class FullEtcd extends InstantEtcd {
     assertThat(inUseMib).as("data to copy").isLessThan(quotaMib * 8 / 10);
     assertThat(changes).doesNotContain("cp-" + id(url));
     changes.add("cp-" + id(url));
-    if (killed.contains(id(url))) {
-      throw new EtcdCallException(Failure.UNREACHABLE, "the connection failed", null);
+    if (stopped.containsKey(id(url))) {
+      throw stopped.get(id(url));
     }
     if (!noRoom.contains(id(url))) {
       fileMib.put(id(url), inUseMib);

@@ -63,6 +63,15 @@ public final class EtcdCallException extends Exception {
                 .anyMatch(text(e)::contains));
   }
 
+  /**
+   * Whether the call ended without a word from etcd. After SIGTERM, a member ends its open calls
+   * with an HTTP response that is not gRPC.
+   */
+  public boolean cutOff() {
+    return failure == Failure.UNREACHABLE
+        || String.valueOf(getMessage()).startsWith("HTTP status code 200");
+  }
+
   /** {@code harmless}: the error with which etcd says that the work is already done. */
   void throwUnless(String harmless) throws EtcdCallException {
     if (!harmless.equals(getMessage())) {
