@@ -1,6 +1,5 @@
 package dev.mainstay.operator.status;
 
-
 /**
  * Reasons in the conditions and Events of an EtcdTopology. The names are API and must not change.
  */
