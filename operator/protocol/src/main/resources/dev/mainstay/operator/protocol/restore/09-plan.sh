@@ -26,7 +26,7 @@ plan_kubeadm() {
   fi
   say "" "Start a machine that was off without its network, and run step 1 on its console." \
     "To cancel before step 2, run \"$SELF start\" on the stopped nodes." \
-    "To take a restore back, run \"$SELF undo\" on every node."
+    "To take a restore back, run \"$SELF undo\" on every node. After an hour, it asks for a stamp."
 }
 
 plan_systemd() {

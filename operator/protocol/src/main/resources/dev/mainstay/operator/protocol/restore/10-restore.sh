@@ -65,7 +65,7 @@ start_restored() {
   others=$(on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")")
   [[ -z $others ]] || say "Let the other nodes join, one after the other:" "$others"
   say "Add new machines with kubeadm join." \
-    "If a running node is missing in \"kubectl get nodes\", restart its kubelet: see docs/backup.md."
+    "If a running node is missing in \"kubectl get nodes\", see docs/replace-node.md#when-a-node-registers-again."
   step 'done'
 }
 

@@ -51,7 +51,7 @@ refuse_without_stamp() {
     "  Current data: $current" \
     "  Old data:     last written at $(changed_at "$data/member.before-$stamp/snap/db")" \
     "To cancel a stop, run this on the stopped node: $SELF start" \
-    "To go back to the old data, without all changes since then: $SELF undo $stamp"
+    "To go back to the old data and lose all later changes, each node needs its own stamp. Here: $SELF undo $stamp"
 }
 
 # put_back [STAMP]
