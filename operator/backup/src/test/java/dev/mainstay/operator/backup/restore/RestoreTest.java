@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,38 @@ class RestoreTest {
 
       // Then
       assertThat(node.get("/state")).isEqualTo("changed later");
+    }
+  }
+
+  @Test
+  void printedStampsBringBackWhatUndoHasSetAside() throws Exception {
+    try (var cluster = Cluster.of(folder, 3)) {
+      // Given
+      cluster.startWithBackup();
+      var others = cluster.nodes().subList(1, 3);
+      for (var node : others) {
+        node.restore("stop").succeeded();
+      }
+      cluster.node(1).restore("now", "--yes").succeeded();
+      for (var node : others) {
+        node.restore("rejoin", "cp-1").succeeded();
+      }
+      cluster.node(1).etcdctl("put", "/state", "after the restore");
+      var stamps = new ArrayDeque<String>();
+      for (var node : cluster.nodes()) {
+        stamps.add(node.restore("undo").succeeded().strip().replaceAll("(?s).* ", ""));
+      }
+      assertThat(cluster.nodes()).extracting(n -> n.get("/state")).containsOnly("changed later");
+
+      // When
+      for (var node : cluster.nodes()) {
+        node.restore("undo", stamps.remove()).succeeded();
+      }
+
+      // Then
+      assertThat(cluster.nodes())
+          .extracting(n -> n.get("/state"))
+          .containsOnly("after the restore");
     }
   }
 
