@@ -2,17 +2,18 @@ package dev.mainstay.operator.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.mainstay.operator.protocol.config.ConfigHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 
 /** The valid inputs with which a target of {@code make fuzz} begins. */
 public final class Seeds {
   private Seeds() {}
 
   public static void add(byte[] seed) throws IOException {
-    Files.write(Path.of(System.getProperty("fuzz.corpus"), ConfigHash.sha256(seed)), seed);
+    Files.write(
+        Path.of(System.getProperty("fuzz.corpus"), UUID.nameUUIDFromBytes(seed).toString()), seed);
   }
 
   public static void add(String... seeds) throws IOException {
