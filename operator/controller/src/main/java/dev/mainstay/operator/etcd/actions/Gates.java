@@ -272,9 +272,12 @@ final class Gates {
         return finding.title() + " does not answer, or tells no quota." + SEE_PAGE;
       }
       if (Storage.quotaPercent(space) >= Storage.FULL_PERCENT) {
-        return "%s uses %d %% of its quota or more: compact, then defragment it."
-                .formatted(finding.title(), Storage.FULL_PERCENT)
-            + SEE_PAGE;
+        return Defragmentation.warning(seen.findings())
+            .map(warning -> "a file is near its quota, and " + warning)
+            .orElse(
+                "%s uses %d %% of its quota or more: compact, then defragment it."
+                        .formatted(finding.title(), Storage.FULL_PERCENT)
+                    + SEE_PAGE);
       }
     }
     return null;

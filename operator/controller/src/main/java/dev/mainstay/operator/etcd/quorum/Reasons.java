@@ -51,8 +51,7 @@ public final class Reasons {
                   ? "not confirmed by two rounds yet"
                   : "not proven: " + seen.detail();
           case ReadOnly ->
-              "the space quota of etcd is used up (alarm NOSPACE) and writes are refused: compact,"
-                  + " defragment, then disarm the alarm. The status page has the steps.";
+              "the space quota of etcd is used up (alarm NOSPACE) and writes are refused. The status page has the steps.";
           case AtRisk ->
               corrupt(alarms)
                   + problems(findings)

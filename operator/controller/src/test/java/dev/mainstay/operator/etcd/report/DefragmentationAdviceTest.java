@@ -49,6 +49,16 @@ class DefragmentationAdviceTest {
   }
 
   @Test
+  void blockedDisarmingAdvisesOrWarns() {
+    // Given
+    cluster.errors = List.of("memberID:1 alarm:NOSPACE");
+    cluster.part(2).space = space(2000, 2000);
+
+    // When, Then
+    assertAdvice(cluster.minutes(2).plan().getFirst().toString(), "then defragment it");
+  }
+
+  @Test
   void leaderIsNotMovedInVain() {
     // Given
     cluster.part(1).space = space(1000, 100);

@@ -158,6 +158,15 @@ class PageReporterTest {
     prober.sim.errors = List.of("memberID:2 alarm:NOSPACE ");
     prober.rounds(10);
 
+    // Then no line advises what can damage this version
+    assertThat(page(reporter.get()).lines().filter(line -> line.contains("efrag")))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("can damage data"));
+
+    // When
+    List.of(0, 1, 2).forEach(member -> prober.sim.versions.put(member, "3.6.5"));
+    prober.rounds(2);
+
     // Then
     assertThat(page(reporter.get()))
         .contains("FULL DATABASE  The database is full")
