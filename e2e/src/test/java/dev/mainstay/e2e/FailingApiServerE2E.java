@@ -84,7 +84,7 @@ class FailingApiServerE2E {
   void serverWithoutItsEtcdMemberLosesItsConnectionsAndTheOthersKeepTheirs() {
     try (RealClients clients = watchEachServer()) {
       // Given
-      List<String> before = connections();
+      List<String> before = clients.localAddresses();
 
       // When
       cluster.faults().stopEtcd(victim);
@@ -94,7 +94,8 @@ class FailingApiServerE2E {
       List<Integer> server = cluster.faults().processes(victim, "^kube-apiserver ");
       assertThat(clients.awaitWorking(LONG)).isTrue();
       assertThat(cluster.faults().processes(victim, "^kube-apiserver ")).isEqualTo(server);
-      assertThat(connections().stream().filter(before::contains)).hasSize(before.size() - 1);
+      assertThat(clients.localAddresses().stream().filter(before::contains))
+          .hasSize(before.size() - 1);
       assertThat(agentLogs())
           .as("the early signal")
           .contains("of " + victim.name() + " has lost its etcd member");
@@ -191,12 +192,12 @@ class FailingApiServerE2E {
 
   /** Compares connections and not watches, because an API server may end a watch by itself. */
   private void assertNothingEnds(Runnable fault) {
-    try (RealClients _ = watchEachServer()) {
-      List<String> before = connections();
+    try (RealClients clients = watchEachServer()) {
+      List<String> before = clients.localAddresses();
 
       fault.run();
 
-      assertThat(connections()).hasSize(3).isEqualTo(before);
+      assertThat(clients.localAddresses()).hasSize(3).isEqualTo(before);
     }
   }
 
@@ -208,15 +209,5 @@ class FailingApiServerE2E {
     }
     clients.awaitSteady();
     return clients;
-  }
-
-  /** The local ends of the clients' connections. */
-  private List<String> connections() {
-    String list = "ss -Htnp state established dst $0 | awk '/kubectl/ {print $3}' | sort";
-    return cluster
-        .exec(bystander, "sh", "-c", list, mainstay.virtualIp())
-        .orThrow("ss")
-        .lines()
-        .toList();
   }
 }

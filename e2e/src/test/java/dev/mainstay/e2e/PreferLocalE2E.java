@@ -70,7 +70,7 @@ class PreferLocalE2E {
         awaitFaultTolerantWith(2);
         awaitUsed("only other nodes", used -> !used.contains(apiServer(holder)));
         var _ = clients.busyWatch(clients.connect(Route.HOST));
-        elsewhere = connections();
+        elsewhere = clients.localAddresses();
       } finally {
         cluster.faults().killProcess(holder, API_SERVER, "CONT");
       }
@@ -79,7 +79,7 @@ class PreferLocalE2E {
       awaitFaultTolerantWith(3);
       awaitOnlyUsed(holder);
       assertThat(clients.awaitWorking(LONG)).isTrue();
-      assertThat(connections()).hasSize(1).isEqualTo(elsewhere);
+      assertThat(clients.localAddresses()).hasSize(1).isEqualTo(elsewhere);
     }
   }
 
@@ -144,15 +144,5 @@ class PreferLocalE2E {
               .asText());
     }
     return servers;
-  }
-
-  /** The local ends of the clients' connections. */
-  private List<String> connections() {
-    String list = "ss -Htnp state established dst $0 | awk '/kubectl/ {print $3}'";
-    return cluster
-        .exec(bystander, "sh", "-c", list, mainstay.virtualIp())
-        .orThrow("ss")
-        .lines()
-        .toList();
   }
 }

@@ -58,6 +58,11 @@ final class ClientNode implements AutoCloseable {
     var _ = shell(REMOVE + create);
   }
 
+  List<String> connectionsTo(String address) {
+    String list = "ss -Htnp state established dst $0 | awk '/kubectl/ {print $3}' | sort";
+    return cluster.exec(node, "sh", "-c", list, address).orThrow("ss").lines().toList();
+  }
+
   /** Starts a process. It connects with its first request. {@code virtualIp}: a URL. */
   GoClient start(Route route, String virtualIp) {
     int port = (route == Route.HOST ? HOST_PORTS : POD_PORTS) + started.getAndIncrement() % PORTS;

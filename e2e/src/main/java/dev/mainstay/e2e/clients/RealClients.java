@@ -230,4 +230,9 @@ public final class RealClients implements AutoCloseable {
     source.close();
     node.close();
   }
+
+  /** The local ends of the connections from the node's own network to the virtual IP, sorted. */
+  public List<String> localAddresses() {
+    return node.connectionsTo(virtualIp);
+  }
 }
