@@ -23,12 +23,12 @@ class KeepaliveProbesTest {
       useHeadersInDisplayName = true,
       textBlock =
           """
-          SECTION,            OPTION,   DEAD_PEER_MILLIS
-          frontend api,       clitcpka, 40000
-          backend apiservers, srvtcpka, 6000
+          SECTION,            OPTION,   DEAD_PEER_MILLIS, SHARE
+          frontend api,       clitcpka, 40000,            1e-6
+          backend apiservers, srvtcpka, 5000,             1e-3
           """)
-  void timersTellPacketLossFromADeadPeer(String section, String option, int deadPeerMillis)
-      throws IOException {
+  void timersTellPacketLossFromADeadPeer(
+      String section, String option, int deadPeerMillis, double share) throws IOException {
     // Given
     String config = Files.readString(Path.of("../golden/haproxy/three-nodes/haproxy.cfg"));
     String text = config.substring(config.indexOf("\n" + section + "\n"));
@@ -41,7 +41,7 @@ class KeepaliveProbesTest {
     // Then
     assertThat(Math.pow(UNANSWERED, probes) * 60_000 / idle)
         .as("share of quiet connections that end in a minute")
-        .isLessThan(1e-4);
+        .isLessThan(share);
     assertThat(idle + probes * interval).isLessThanOrEqualTo(deadPeerMillis);
   }
 

@@ -18,10 +18,10 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
    * whose API server's node has died would hang for 45 seconds.
    *
    * <p>Linux then ignores the count of keepalive probes (tcp_keepalive_timer), so only those that
-   * fit into this time are sent: five, with half a second for late timers. HAProxy 3.0 accepts the
-   * option in {@code default-server}, and ignores it there.
+   * fit into this time are sent: four. HAProxy 3.0 accepts the option in {@code default-server},
+   * and ignores it there.
    */
-  private static final ConfigWord USER_TIMEOUT = word("tcp-ut 5500ms");
+  private static final ConfigWord USER_TIMEOUT = word("tcp-ut 5s");
 
   void write() {
     boolean prefersLocal = plan.spec().loadBalancer().algorithm() == Algorithm.PreferLocal;
