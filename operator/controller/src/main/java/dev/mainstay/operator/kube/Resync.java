@@ -23,8 +23,7 @@ public final class Resync<P extends HasMetadata> extends AbstractEventSource<Voi
 
   private final Supplier<List<P>> cached;
   private final Duration every;
-  private final LoopGuard guard = new LoopGuard("resync");
-  private @Nullable Thread loop;
+  private @Nullable PeriodicTask loop;
 
   public Resync(EventSourceContext<P> context, Duration every) {
     this(() -> context.getPrimaryCache().list(p -> true).toList(), every);
@@ -39,27 +38,16 @@ public final class Resync<P extends HasMetadata> extends AbstractEventSource<Voi
   @Override
   public synchronized void start() {
     super.start();
-    loop = Thread.ofVirtual().name(name()).start(this::run);
+    loop = new PeriodicTask(name(), every, this::tell);
   }
 
   @Override
   public synchronized void stop() {
     if (loop != null) {
-      loop.interrupt();
+      loop.close();
       loop = null;
     }
     super.stop();
-  }
-
-  private void run() {
-    try {
-      while (isRunning()) {
-        Thread.sleep(every);
-        guard.run(this::tell);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /**

@@ -1,17 +1,16 @@
 package dev.mainstay.operator.pool;
 
 import dev.mainstay.operator.kube.EventRecorder;
-import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.cluster.AgentPoller;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Reconciles the pools while this replica leads: after each change, and twice a minute at rest. */
 public final class PoolLoop implements AutoCloseable {
@@ -20,7 +19,8 @@ public final class PoolLoop implements AutoCloseable {
 
   private final Semaphore changes = new Semaphore(0);
   private final PoolReconciler reconciler;
-  private final List<Thread> threads;
+  private final Thread thread;
+  private final PeriodicTask polls;
   private volatile boolean closed;
 
   /** Starts at once. */
@@ -32,10 +32,9 @@ public final class PoolLoop implements AutoCloseable {
       Metrics metrics) {
     var agents = new AgentPoller(on.agents());
     reconciler = new PoolReconciler(on, client, nodes, events, agents, this::changed);
-    threads =
-        List.of(
-            Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics))),
-            Thread.ofVirtual().name("pool-agents").start(() -> poll(agents, on.clock())));
+    thread = Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics)));
+    Supplier<Duration> pause = () -> PollPhase.REPLICA.after(on.clock().instant());
+    polls = new PeriodicTask("agents of the pools", pause.get(), pause, () -> poll(agents));
   }
 
   private void changed() {
@@ -59,20 +58,9 @@ public final class PoolLoop implements AutoCloseable {
     }
   }
 
-  private void poll(AgentPoller agents, Clock clock) {
-    var guard = new LoopGuard("agents of the pools");
-    try {
-      while (!closed) {
-        Thread.sleep(PollPhase.REPLICA.after(clock.instant()));
-        guard.run(
-            () -> {
-              if (agents.poll()) {
-                changed();
-              }
-            });
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void poll(AgentPoller agents) {
+    if (agents.poll()) {
+      changed();
     }
   }
 
@@ -80,6 +68,7 @@ public final class PoolLoop implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    threads.forEach(Thread::interrupt);
+    thread.interrupt();
+    polls.close();
   }
 }

@@ -5,12 +5,13 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.LeaderlessReporter;
-import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,14 +34,14 @@ import org.slf4j.LoggerFactory;
 final class LeaderWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final Duration AFTER_ROUND = Duration.ofSeconds(4);
+  private static final Duration AFTER_ROUND = Duration.ofSeconds(5);
 
   /** The API server gives a write up after 34 s. */
   private static final Duration SLOWEST_WRITE = Duration.ofSeconds(40);
 
   private final Settings settings;
-  private final Probes probes;
-  private final LoopGuard guard = new LoopGuard("status without a leader");
+  private final Clock clock;
+  private final LongSupplier nanos;
   private LeaderAbsence absence;
 
   /** By UID, during one absence. */
@@ -48,36 +50,35 @@ final class LeaderWatch {
   /** {@code due}: monotonic nanoseconds from which this status may be withdrawn. */
   private record Seen(@Nullable Object status, long due) {}
 
-  LeaderWatch(Settings settings, Probes probes) {
+  LeaderWatch(Settings settings, Clock clock, LongSupplier nanos) {
     this.settings = settings;
-    this.probes = probes;
-    absence = LeaderAbsence.none(probes.nanos.getAsLong());
+    this.clock = clock;
+    this.nanos = nanos;
+    absence = LeaderAbsence.none(nanos.getAsLong());
   }
 
   /** Takes the result of each read of the Lease. */
   synchronized void saw(Optional<LeaderElectionRecord> lease) {
-    absence = absence.next(lease.orElse(null), probes.nanos.getAsLong());
+    absence = absence.next(lease.orElse(null), nanos.getAsLong());
   }
 
   private synchronized boolean nobodyLeads() {
-    return absence.tooLong(probes.nanos.getAsLong());
+    return absence.tooLong(nanos.getAsLong());
   }
 
-  /** Runs until the thread is interrupted. {@code leading}: whether this replica leads. */
-  void run(Supplier<ApiServers> servers, BooleanSupplier leading) {
-    try {
-      while (true) {
-        Thread.sleep(PAUSE);
-        if (!nobodyLeads()) {
-          statuses.clear();
-        } else if (!leading.getAsBoolean()) {
-          guard.run(() -> round(servers.get()));
-          Thread.sleep(AFTER_ROUND);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  /** {@code leading}: whether this replica leads. */
+  PeriodicTask start(Supplier<ApiServers> servers, BooleanSupplier leading) {
+    return new PeriodicTask(
+        "status without a leader",
+        PAUSE,
+        () -> nobodyLeads() ? AFTER_ROUND : PAUSE,
+        () -> {
+          if (!nobodyLeads()) {
+            statuses.clear();
+          } else if (!leading.getAsBoolean()) {
+            round(servers.get());
+          }
+        });
   }
 
   private void round(ApiServers servers) {
@@ -105,7 +106,7 @@ final class LeaderWatch {
     List<CustomResource<?, ?>> all = new ArrayList<>();
     all.addAll(client.resources(EtcdTopology.class).list().getItems());
     all.addAll(client.resources(ControlPlaneEndpoint.class).list().getItems());
-    if (probes.pools.isPresent()) {
+    if (settings.pools().isPresent()) {
       try {
         all.addAll(client.resources(AddressPool.class).list().getItems());
       } catch (KubernetesClientException e) {
@@ -118,7 +119,7 @@ final class LeaderWatch {
 
   /** What a new leader has written gets its own time, also if that leader is not steady yet. */
   private boolean isDue(CustomResource<?, ?> resource) {
-    long now = probes.nanos.getAsLong();
+    long now = nanos.getAsLong();
     Seen seen =
         statuses.merge(
             resource.getMetadata().getUid(),
@@ -141,9 +142,9 @@ final class LeaderWatch {
                 settings.namespace(),
                 Leadership.LEASE,
                 settings.httpPort());
-    var events = new KubeEventRecorder(client, settings.pod(), probes.clock);
+    var events = new KubeEventRecorder(client, settings.pod(), clock);
     try {
-      new LeaderlessReporter(client, events, probes.clock).report(resource, message);
+      new LeaderlessReporter(client, events, clock).report(resource, message);
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("kind", resource.getKind())

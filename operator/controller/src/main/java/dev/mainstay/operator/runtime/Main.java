@@ -2,12 +2,14 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
+import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.runtime.Ipv6Restart;
 import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -33,6 +35,7 @@ public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final Duration SHUTDOWN = Duration.ofSeconds(8);
   private static final Duration LAST_WRITES = Duration.ofSeconds(5);
+  private static final Duration JOURNAL_PAUSE = Duration.ofSeconds(1);
 
   private final Settings settings;
   private final Supplier<Config> api;
@@ -56,7 +59,7 @@ public final class Main {
     this.api = api;
     probes = new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile());
     leader = new LeaderParts(settings, probes);
-    leaderWatch = new LeaderWatch(settings, probes);
+    leaderWatch = new LeaderWatch(settings, probes.clock, nanos);
     readiness =
         new Readiness(
             () -> probes.clock.millis() - ManagementFactory.getRuntimeMXBean().getStartTime(),
@@ -91,11 +94,8 @@ public final class Main {
     if (known) {
       probes.watchTargets();
     }
-    Thread watch =
-        Thread.ofVirtual()
-            .name("leader watch")
-            .start(() -> leaderWatch.run(this::servers, this::leading));
-    try (HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
+    try (var _ = leaderWatch.start(this::servers, this::leading);
+        HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
       if (known) {
         readiness.reached();
       }
@@ -104,13 +104,12 @@ public final class Main {
         Thread.sleep(500);
       }
     } finally {
-      watch.interrupt();
       ended.countDown();
     }
   }
 
   /** Runs one API session: finds a server, and returns when it is lost. */
-  private void session() throws InterruptedException {
+  private void session() throws IOException, InterruptedException {
     ApiServers servers = servers();
     Optional<KubernetesClient> client = servers.connect();
     if (client.isEmpty()) {
@@ -125,11 +124,7 @@ public final class Main {
                 probes::watchTargets,
                 leaderWatch,
                 leader::start);
-        var _ =
-            new JournalWriter(
-                probes.etcd.journal(),
-                client.get(),
-                new KubeEventRecorder(client.get(), settings.pod(), probes.clock))) {
+        Closeable _ = publishRepairs(client.get())) {
       session = open;
       if (probes.pools.isPresent()) {
         probes.knownPools.watch(client.get());
@@ -146,6 +141,14 @@ public final class Main {
       probes.knownPools.stop();
       client.get().close();
     }
+  }
+
+  /** At the end a write gets some time, because its Event would not be tried again. */
+  private Closeable publishRepairs(KubernetesClient client) {
+    var events = new KubeEventRecorder(client, settings.pod(), probes.clock);
+    Runnable publish = () -> probes.etcd.journal().publish(client, events);
+    var task = new PeriodicTask("repair journal", JOURNAL_PAUSE, publish);
+    return () -> task.close(JOURNAL_PAUSE);
   }
 
   private ApiServers servers() {

@@ -19,7 +19,7 @@ import dev.mainstay.operator.etcd.WatchDependencies;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.etcd.journal.RepairJournal;
-import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.PoolDependencies;
 import dev.mainstay.operator.pool.PoolMetrics;
@@ -59,6 +59,7 @@ final class Probes implements AutoCloseable {
   final PeerTransitions peers;
   final Surroundings surroundings;
   private final CertificateWatch certificates;
+  private final PeriodicTask certificateReads;
   final MetricsPort etcdMetrics;
   final CureNotes cures;
   final EtcdWatches etcd;
@@ -141,23 +142,15 @@ final class Probes implements AutoCloseable {
                 on ->
                     new PoolDependencies(
                         on, agents, new PoolMetrics(registry), json, clock, nanos));
-    threads.execute(this::watchCertificates);
+    certificateReads = new PeriodicTask("certificates", CERTIFICATE_ROUND, this::readCertificates);
   }
 
   CertificateDates certificateDates() {
     return certificates.dates(apiServers().keySet());
   }
 
-  private void watchCertificates() {
-    var guard = new LoopGuard("certificates");
-    try {
-      while (true) {
-        Thread.sleep(CERTIFICATE_ROUND);
-        guard.run(() -> certificates.refresh(apiServers(), clock.instant()));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void readCertificates() {
+    certificates.refresh(apiServers(), clock.instant());
   }
 
   private Map<String, IpAddress> apiServers() {
@@ -179,6 +172,7 @@ final class Probes implements AutoCloseable {
 
   @Override
   public void close() {
+    certificateReads.close();
     etcd.close();
     etcdMetrics.close();
     observer.close();

@@ -4,7 +4,7 @@ import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
-import dev.mainstay.operator.kube.LoopGuard;
+import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.PoolLoop;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.TokenSecret;
@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -22,10 +23,9 @@ import org.slf4j.LoggerFactory;
 final class Reconcilers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reconcilers.class);
   private static final Duration ROUND = Duration.ofSeconds(10);
-  private static final int ROUNDS_PER_TOKEN_LOOK = 6;
 
   /** The first resource is often created after the operator, and the CRDs may be replaced later. */
-  private static final int ROUNDS_PER_DEFINITION_LOOK = 360;
+  private static final Duration CRD_CHECKS = Duration.ofHours(1);
 
   /** Both together are shorter than the rest of the lease at the time when renewing is given up. */
   private static final Duration TO_FINISH = Duration.ofMillis(1200);
@@ -34,7 +34,7 @@ final class Reconcilers implements AutoCloseable {
 
   private final ReconcileThreads threads = new ReconcileThreads();
   private final Operator operator;
-  private final Thread upkeep;
+  private final List<PeriodicTask> upkeep;
   private final Optional<PoolLoop> pools;
 
   /**
@@ -82,32 +82,13 @@ final class Reconcilers implements AutoCloseable {
     start();
     pools = startPools.get();
     upkeep =
-        Thread.ofVirtual().name("upkeep").start(() -> keepUp(token, definitions, endpoint, drains));
-  }
-
-  private static void keepUp(
-      TokenSecret token, Definitions definitions, EndpointDependencies on, DrainGuard drains) {
-    var peerGuard = new LoopGuard("other replicas");
-    var nodeGuard = new LoopGuard("nodes");
-    var tokenGuard = new LoopGuard("status token");
-    var definitionGuard = new LoopGuard("definitions");
-    var drainGuard = new LoopGuard("drain guard");
-    try {
-      for (int round = 1; true; round++) {
-        if (round % ROUNDS_PER_DEFINITION_LOOK == 1) {
-          definitionGuard.run(definitions::check);
-        }
-        Thread.sleep(ROUND);
-        peerGuard.run(on.peers()::refresh);
-        nodeGuard.run(() -> on.nodes().warnOfOversized(on.events()));
-        drainGuard.run(drains::cleanUp);
-        if (round % ROUNDS_PER_TOKEN_LOOK == 0) {
-          tokenGuard.run(token::keep);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+        List.of(
+            new PeriodicTask("definitions", Duration.ZERO, () -> CRD_CHECKS, definitions::check),
+            new PeriodicTask("other replicas", ROUND, endpoint.peers()::refresh),
+            new PeriodicTask(
+                "nodes", ROUND, () -> endpoint.nodes().warnOfOversized(endpoint.events())),
+            new PeriodicTask("drain guard", ROUND, drains::cleanUp),
+            new PeriodicTask("status token", Duration.ofMinutes(1), token::keep));
   }
 
   private void start() {
@@ -121,7 +102,7 @@ final class Reconcilers implements AutoCloseable {
 
   @Override
   public void close() {
-    upkeep.interrupt();
+    upkeep.forEach(PeriodicTask::close);
     pools.ifPresent(PoolLoop::close);
     threads.close(TO_FINISH);
     operator.stop();
