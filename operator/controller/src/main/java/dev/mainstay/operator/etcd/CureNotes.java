@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.etcd.cure.Cure;
 import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import dev.mainstay.operator.status.RootCause;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ public final class CureNotes {
       return;
     }
     try {
-      EtcdMemory.replace(file, json.writeValueAsBytes(page()));
+      new AtomicFile(file).writeDurably(json.writeValueAsBytes(page()));
     } catch (IOException e) {
       LOG.atWarn()
           .addKeyValue("error", RootCause.of(e))

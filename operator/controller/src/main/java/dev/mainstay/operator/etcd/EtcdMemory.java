@@ -1,9 +1,5 @@
 package dev.mainstay.operator.etcd;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -12,13 +8,13 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import dev.mainstay.operator.status.RootCause;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +129,7 @@ public final class EtcdMemory {
   private void save() {
     synchronized (file) {
       try {
-        replace(file, json.writeValueAsBytes(content()));
+        new AtomicFile(file).writeDurably(json.writeValueAsBytes(content()));
       } catch (IOException e) {
         LOG.atWarn()
             .addKeyValue("error", RootCause.of(e))
@@ -145,9 +141,8 @@ public final class EtcdMemory {
   private void saveSteps() {
     synchronized (file) {
       try {
-        replace(
-            file.resolveSibling("recovery.txt"),
-            Objects.requireNonNull(steps).text().getBytes(StandardCharsets.UTF_8));
+        new AtomicFile(file.resolveSibling("recovery.txt"))
+            .writeDurably(Objects.requireNonNull(steps).text().getBytes(StandardCharsets.UTF_8));
         stepsProblem = "";
       } catch (IOException e) {
         if (stepsProblem.isEmpty()) {
@@ -160,14 +155,6 @@ public final class EtcdMemory {
                 .formatted(e.getMessage());
       }
     }
-  }
-
-  /** The content reaches the disk before the name does, so a power loss leaves a whole file. */
-  static void replace(Path target, byte[] content) throws IOException {
-    Path fresh = target.resolveSibling(target.getFileName() + ".new");
-    Files.createDirectories(target.getParent());
-    Files.write(fresh, content, CREATE, TRUNCATE_EXISTING, SYNC);
-    Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /**

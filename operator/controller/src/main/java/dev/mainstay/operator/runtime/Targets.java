@@ -12,14 +12,11 @@ import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,9 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Targets {
   private static final Logger LOG = LoggerFactory.getLogger(Targets.class);
-
-  private static final FileAttribute<?> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private static final Pattern PORT = Pattern.compile(":(\\d{1,5})$");
 
@@ -167,13 +161,8 @@ final class Targets {
   }
 
   private void save(Saved saved) {
-    Path fresh = file.resolveSibling("targets.json.new");
     try {
-      Files.createDirectories(file.getParent());
-      Files.deleteIfExists(fresh);
-      Files.createFile(fresh, OWNER_ONLY); // because the file contains the token
-      json.writeValue(fresh.toFile(), saved);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      new AtomicFile(file).writeSecret(json.writeValueAsBytes(saved)); // it contains the token
     } catch (IOException e) {
       LOG.atWarn()
           .addKeyValue("error", RootCause.of(e))

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -203,8 +204,7 @@ public final class RunFolder {
     Path whole = folder.resolve("vrrp.new");
     String line = state.name() + " " + state.since();
     try {
-      Files.writeString(whole, line + "\n");
-      Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+      new AtomicFile(file, whole).write((line + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       Files.deleteIfExists(whole);
       // The blanks cover the rest of a longer line.

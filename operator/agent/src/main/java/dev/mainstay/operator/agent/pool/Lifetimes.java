@@ -1,9 +1,8 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -30,8 +29,8 @@ final class Lifetimes {
       }
     }
     try {
-      Path whole = Files.writeString(host.files().folder().resolve("lifetimes.new"), text);
-      Files.move(whole, whole.resolveSibling("lifetimes"), StandardCopyOption.ATOMIC_MOVE);
+      new AtomicFile(host.files().folder().resolve("lifetimes"))
+          .write(text.toString().getBytes(StandardCharsets.UTF_8));
       return true;
     } catch (IOException e) {
       host.log("the lifetimes of the addresses cannot be written: " + e);

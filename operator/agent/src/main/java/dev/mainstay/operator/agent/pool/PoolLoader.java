@@ -7,11 +7,10 @@ import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.PoolConfigWriter;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -113,8 +112,6 @@ final class PoolLoader {
   }
 
   private void save(String text) throws IOException {
-    Path whole = accepted.resolveSibling(PoolConfig.KEY + ".new");
-    Files.writeString(whole, text, StandardCharsets.ISO_8859_1);
-    Files.move(whole, accepted, StandardCopyOption.ATOMIC_MOVE);
+    new AtomicFile(accepted).write(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 }
