@@ -15,10 +15,10 @@ import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -209,7 +209,7 @@ final class BackupRound {
     if (refusal.isEmpty()) {
       running = task;
     } else {
-      String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+      String time = Timestamps.format(now);
       status = BackupLedger.after(status, Outcome.notStarted(task, time, refusal.get()));
     }
   }

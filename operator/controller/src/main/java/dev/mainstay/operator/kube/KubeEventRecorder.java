@@ -3,12 +3,12 @@ package dev.mainstay.operator.kube;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.RootCause;
+import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
-import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,7 @@ public final class KubeEventRecorder implements EventRecorder {
   }
 
   private void write(String type, HasMetadata on, Reason reason, String message) {
-    String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    String now = Timestamps.format(clock.instant());
     String cut = Excerpt.cut(message, MAX_MESSAGE);
     LOG.atInfo()
         .addKeyValue("kind", on.getKind())

@@ -8,11 +8,11 @@ import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Reason;
+import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 
@@ -94,7 +94,7 @@ public record LeaderlessReporter(KubernetesClient client, EventRecorder events, 
     String since =
         old.status().equals(unknown)
             ? old.lastTransitionTime()
-            : clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+            : Timestamps.format(clock.instant());
     return new Condition(
         old.type(),
         unknown,

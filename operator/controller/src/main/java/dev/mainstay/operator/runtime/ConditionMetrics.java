@@ -4,12 +4,11 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -63,11 +62,8 @@ final class ConditionMetrics {
 
   /** Every replica has it, because it matters most when none of them leads. */
   private static void addTime(List<MultiGauge.Row<?>> rows, HasMetadata resource, String time) {
-    try {
-      rows.add(MultiGauge.Row.of(tags(resource), Instant.parse(time).getEpochSecond()));
-    } catch (DateTimeException e) {
-      // Somebody edited the status, and the leader replaces the time.
-    }
+    Timestamps.parse(time)
+        .ifPresent(t -> rows.add(MultiGauge.Row.of(tags(resource), t.getEpochSecond())));
   }
 
   private static void addConditions(

@@ -2,7 +2,6 @@ package dev.mainstay.operator.status;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import java.time.Clock;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -34,7 +33,7 @@ public final class ConditionSet {
     String since =
         old != null && old.status().equals(truth.text())
             ? old.lastTransitionTime()
-            : clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+            : Timestamps.format(clock.instant());
     byType.put(
         type.text(),
         new Condition(

@@ -1,8 +1,13 @@
 package dev.mainstay.operator.status;
 
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The times that a status can have. RFC 3339 has four digits for the year. */
+/** Writes and reads the times in a status. RFC 3339 has four digits for the year. */
 public final class Timestamps {
   private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
   private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
@@ -14,5 +19,27 @@ public final class Timestamps {
     if (time.isBefore(FIRST) || time.isAfter(LAST)) {
       throw new IllegalArgumentException("not a time of a clock: " + time);
     }
+  }
+
+  public static String format(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /** Empty if the time is missing, or if somebody has edited it into something else. */
+  public static Optional<Instant> parse(@Nullable String text) {
+    try {
+      return Optional.ofNullable(text).map(Instant::parse);
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** A time in the future has an age too, because the clock of another replica may be ahead. */
+  public static Optional<Duration> age(String text, Instant now) {
+    return parse(text).map(time -> Duration.between(time, now).abs());
+  }
+
+  public static boolean within(String text, Duration span, Instant now) {
+    return age(text, now).filter(age -> age.compareTo(span) < 0).isPresent();
   }
 }

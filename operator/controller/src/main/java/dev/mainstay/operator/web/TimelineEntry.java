@@ -2,7 +2,7 @@ package dev.mainstay.operator.web;
 
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.endpoint.report.Move;
-import java.time.temporal.ChronoUnit;
+import dev.mainstay.operator.status.Timestamps;
 import java.util.List;
 import java.util.Objects;
 
@@ -26,7 +26,7 @@ public record TimelineEntry(Move move, int share) {
   }
 
   public String time() {
-    return move.at().truncatedTo(ChronoUnit.SECONDS).toString();
+    return Timestamps.format(move.at());
   }
 
   public String outage() {

@@ -3,9 +3,9 @@ package dev.mainstay.operator.endpoint.observe;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,12 +92,7 @@ public final class FailoverHistory {
   }
 
   private static boolean hasTime(Failover entry) {
-    try {
-      var _ = Instant.parse(entry.at());
-      return true;
-    } catch (DateTimeParseException e) {
-      return false;
-    }
+    return Timestamps.parse(entry.at()).isPresent();
   }
 
   /**

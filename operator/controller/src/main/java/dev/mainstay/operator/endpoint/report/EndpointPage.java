@@ -7,9 +7,9 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.status.TextTable;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -173,7 +173,7 @@ public final class EndpointPage {
   }
 
   private static String time(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    return Timestamps.format(time);
   }
 
   private static String age(Instant from, Instant now) {

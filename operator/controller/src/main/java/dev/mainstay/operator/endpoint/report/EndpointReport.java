@@ -7,7 +7,7 @@ import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -122,14 +122,6 @@ public record EndpointReport(
   }
 
   private static Optional<Instant> heldSince(NodeReport report, IpAddress address) {
-    return report.vrrp(address).filter(Vrrp::master).flatMap(vrrp -> parsed(vrrp.since()));
-  }
-
-  private static Optional<Instant> parsed(@Nullable String time) {
-    try {
-      return Optional.ofNullable(time).map(Instant::parse);
-    } catch (DateTimeException e) {
-      return Optional.empty(); // an agent that has just started does not know the time yet
-    }
+    return report.vrrp(address).filter(Vrrp::master).flatMap(v -> Timestamps.parse(v.since()));
   }
 }

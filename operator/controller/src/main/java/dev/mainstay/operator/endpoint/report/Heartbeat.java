@@ -2,10 +2,9 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Probe;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ final class Heartbeat {
 
   /** What to write now; null while the CRD lacks the field. */
   @Nullable Probe stamp(Instant now) {
-    return field.writable(now) ? new Probe(now.truncatedTo(ChronoUnit.SECONDS).toString()) : null;
+    return field.writable(now) ? new Probe(Timestamps.format(now)) : null;
   }
 
   /** Whether a status has to be written although nothing in it has changed. */
@@ -50,14 +49,8 @@ final class Heartbeat {
     return age(status, now).map(EVERY::minus).orElse(Duration.ZERO);
   }
 
-  /** A time in the future counts as well: the last leader's clock may have been ahead. */
   private static Optional<Duration> age(@Nullable ControlPlaneEndpointStatus status, Instant now) {
-    try {
-      return Optional.ofNullable(status)
-          .map(ControlPlaneEndpointStatus::probe)
-          .map(probe -> Duration.between(Instant.parse(probe.time()), now).abs());
-    } catch (DateTimeException e) {
-      return Optional.empty(); // somebody edited the status
-    }
+    Probe probe = status == null ? null : status.probe();
+    return probe == null ? Optional.empty() : Timestamps.age(probe.time(), now);
   }
 }

@@ -19,12 +19,12 @@ import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ final class StatusFactory {
         .filter(v -> v.address().equals(address.toString()) && holder.equals(v.holder()))
         .map(VirtualIPStatus::since)
         .findFirst()
-        .orElse(seen.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        .orElse(Timestamps.format(seen.now()));
   }
 
   private static List<NodeStatus> nodes(Snapshot seen, CertificateDates dates) {
@@ -161,7 +161,7 @@ final class StatusFactory {
                       report.map(NodeReport::config).map(NodeReport.Config::hash).orElse(null),
                       report.isPresent() || sight == null || sight.seen() == null
                           ? null
-                          : sight.seen().truncatedTo(ChronoUnit.SECONDS).toString(),
+                          : Timestamps.format(sight.seen()),
                       dates.notAfter(n.getKey()).map(Instant::toString).orElse(null)));
             });
     return result;

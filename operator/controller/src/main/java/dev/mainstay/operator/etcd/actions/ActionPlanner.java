@@ -11,8 +11,8 @@ import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class ActionPlanner {
         remedy.memberId() == 0 ? null : Member.hex(remedy.memberId()),
         seen.finding(remedy.memberId()).map(Finding::title).orElse(null),
         why(seen, remedy) + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
-        since.truncatedTo(ChronoUnit.SECONDS).toString(),
+        Timestamps.format(since),
         free ? command(seen, memory, remedy).orElse(null) : null,
         free ? null : objections);
   }

@@ -8,7 +8,7 @@ import dev.mainstay.operator.etcd.actions.RepairPlan.Call;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.status.Excerpt;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,14 +30,14 @@ public final class Attempts {
    */
   public static boolean oneRuns(RepairStatus written, Instant now) {
     return written.actions().stream()
-        .anyMatch(r -> r.result() == Result.Running && within(r.time(), OUTCOME, now));
+        .anyMatch(r -> r.result() == Result.Running && Timestamps.within(r.time(), OUTCOME, now));
   }
 
   /** Whether the rounds have had time to show the effect of every earlier change. */
   static boolean rested(RepairFacts facts) {
     return !facts.leaderMovedWithin(OUTCOME)
         && facts.before().actions().stream()
-            .noneMatch(r -> within(r.time(), OUTCOME, facts.seen().now()));
+            .noneMatch(r -> Timestamps.within(r.time(), OUTCOME, facts.seen().now()));
   }
 
   static boolean due(RepairFacts facts, Remedy remedy) {
@@ -55,7 +55,7 @@ public final class Attempts {
     return facts.before().actions().stream()
         .filter(
             r -> r.type() == remedy.type() && Member.hex(remedy.memberId()).equals(r.memberId()))
-        .filter(r -> within(r.time(), span, facts.seen().now()));
+        .filter(r -> Timestamps.within(r.time(), span, facts.seen().now()));
   }
 
   /** Whether a later decision is the same, and early enough for the request to end in time. */
@@ -63,7 +63,7 @@ public final class Attempts {
     return later.repair().type() == recorded.repair().type()
         && later.leader() == recorded.leader()
         && later.target() == recorded.target()
-        && within(
+        && Timestamps.within(
             recorded.repair().time(), OUTCOME.dividedBy(2), Instant.parse(later.repair().time()));
   }
 
@@ -81,7 +81,7 @@ public final class Attempts {
       return Optional.of(succeeded(running));
     }
     String cause = facts.callError().isEmpty() ? "the operator was interrupted" : facts.callError();
-    return within(running.time(), OUTCOME, facts.seen().now())
+    return Timestamps.within(running.time(), OUTCOME, facts.seen().now())
         ? Optional.empty()
         : Optional.of(failed(running, cause));
   }
@@ -95,14 +95,5 @@ public final class Attempts {
         "%s Failed: %s. Mainstay checks everything again before it retries, and tries at most %d times an hour."
             .formatted(running.message(), cause, FAILURES_AN_HOUR);
     return running.with(Result.Failed, Excerpt.cut(text, Repair.MAX_MESSAGE));
-  }
-
-  /** A time in the future counts too, because the clock of another replica may be ahead. */
-  static boolean within(String time, Duration span, Instant now) {
-    try {
-      return Duration.between(Instant.parse(time), now).abs().compareTo(span) < 0;
-    } catch (DateTimeException e) {
-      return false; // somebody edited the status
-    }
   }
 }

@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public record RepairFacts(
     return Stream.concat(
             before.leaderMoves().stream(),
             Stream.ofNullable(guard).flatMap(g -> g.leaderMoves().stream()))
-        .anyMatch(move -> Attempts.within(move.time(), span, seen.now()));
+        .anyMatch(move -> Timestamps.within(move.time(), span, seen.now()));
   }
 
   /** What speaks against any repair now; empty if nothing does. */

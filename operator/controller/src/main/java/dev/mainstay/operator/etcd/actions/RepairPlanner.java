@@ -11,9 +11,9 @@ import dev.mainstay.operator.etcd.actions.RepairPlan.Call;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,7 @@ public final class RepairPlanner {
   }
 
   private Call call(Remedy remedy, long target, String task) {
-    String time = seen.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    String time = Timestamps.format(seen.now());
     return new Call(
         new Repair(remedy.type(), Member.hex(remedy.memberId()), time, Result.Running, task),
         latest.leaderId(),

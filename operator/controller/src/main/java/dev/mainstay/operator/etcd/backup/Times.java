@@ -1,6 +1,6 @@
 package dev.mainstay.operator.etcd.backup;
 
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +14,7 @@ final class Times {
 
   /** A time that is missing, damaged or in the future counts as long ago, so that work goes on. */
   static Instant past(@Nullable String text, Instant now) {
-    try {
-      Instant time = text == null ? Instant.EPOCH : Instant.parse(text);
-      return time.isAfter(now.plus(SKEW)) ? Instant.EPOCH : time;
-    } catch (DateTimeException e) {
-      return Instant.EPOCH;
-    }
+    return Timestamps.parse(text).filter(t -> !t.isAfter(now.plus(SKEW))).orElse(Instant.EPOCH);
   }
 
   static boolean passed(@Nullable String since, Duration time, Instant now) {

@@ -6,8 +6,8 @@ import dev.mainstay.api.v1alpha1.GuardStatus.Waiting;
 import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.etcd.report.DrainSafety;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +72,6 @@ public record DrainFacts(
   }
 
   String time() {
-    return now.truncatedTo(ChronoUnit.SECONDS).toString();
+    return Timestamps.format(now);
   }
 }

@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.api.v1alpha1.GuardStatus.LeaderMove;
 import dev.mainstay.operator.etcd.quorum.TopologyView.Leader;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,12 +97,9 @@ record Ages(
 
   /** A handover takes exactly one term. */
   private static boolean elected(LeaderMove move, Leader leader) {
-    try {
-      return leader.term() == move.term() + 1
-          && leader.since().isBefore(Instant.parse(move.time()).plus(MOVE_EXPLAINS));
-    } catch (DateTimeException e) {
-      return false; // somebody edited the status
-    }
+    Instant earliest = leader.since().minus(MOVE_EXPLAINS);
+    return leader.term() == move.term() + 1
+        && Timestamps.parse(move.time()).filter(earliest::isBefore).isPresent();
   }
 
   /** Also counts a change if there was no leader in between for a long time. */

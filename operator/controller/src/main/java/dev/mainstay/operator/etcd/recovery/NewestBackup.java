@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,11 +48,8 @@ final class NewestBackup {
   }
 
   private static String minutes(String from, Instant to) {
-    try {
-      return "about "
-          + Math.max(1, Math.ceilDiv(Duration.between(Instant.parse(from), to).toSeconds(), 60));
-    } catch (DateTimeException e) {
-      return "an unknown number of"; // somebody edited the status
-    }
+    return Timestamps.parse(from)
+        .map(t -> "about " + Math.max(1, Math.ceilDiv(Duration.between(t, to).toSeconds(), 60)))
+        .orElse("an unknown number of");
   }
 }

@@ -6,11 +6,11 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.operator.etcd.backup.NodeProblem;
+import dev.mainstay.operator.status.Timestamps;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -117,10 +117,6 @@ public final class BackupMetrics {
   }
 
   private static double seconds(Optional<String> time) {
-    try {
-      return time.map(Instant::parse).map(Instant::getEpochSecond).orElse(0L);
-    } catch (DateTimeException e) {
-      return 0; // somebody edited the status
-    }
+    return time.flatMap(Timestamps::parse).map(Instant::getEpochSecond).orElse(0L);
   }
 }

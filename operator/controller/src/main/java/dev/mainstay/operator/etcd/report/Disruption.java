@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.report.DisruptionRule.Ruling;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.status.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ record Disruption(
         nodes,
         reason.text(),
         message,
-        validUntil == null ? null : MemberStatuses.text(validUntil));
+        validUntil == null ? null : Timestamps.format(validUntil));
   }
 
   static Disruption of(TopologyView view, DisruptionRule rule) {

@@ -1,12 +1,11 @@
 package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.status.Timestamps;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -64,10 +63,6 @@ public final class GuardMetrics {
   }
 
   private static double seconds(String time) {
-    try {
-      return (double) Instant.parse(time).getEpochSecond();
-    } catch (DateTimeException e) {
-      return Double.NaN; // somebody edited the status
-    }
+    return Timestamps.parse(time).map(t -> (double) t.getEpochSecond()).orElse(Double.NaN);
   }
 }

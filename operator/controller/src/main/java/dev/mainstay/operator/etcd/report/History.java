@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.report;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
-import java.time.DateTimeException;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,11 +44,7 @@ public final class History {
   }
 
   private static Instant parse(String time) {
-    try {
-      return Instant.parse(time);
-    } catch (DateTimeException e) {
-      // Somebody edited the status, so every change that this replica saw counts as later.
-      return Instant.MIN;
-    }
+    // After an edited time, every change that this replica saw counts as later.
+    return Timestamps.parse(time).orElse(Instant.MIN);
   }
 }

@@ -15,8 +15,7 @@ import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.Excerpt;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import dev.mainstay.operator.status.Timestamps;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ final class MemberStatuses {
     String since =
         known != null && known.memberId().equals(id) && known.term() == leader.term()
             ? known.since()
-            : text(leader.since());
+            : Timestamps.format(leader.since());
     return new LeaderStatus(
         id,
         member.map(f -> f.member().name()).orElse(null),
@@ -100,7 +99,7 @@ final class MemberStatuses {
             .filter(m -> m.id().equals(id) && m.health() == finding.health())
             .map(MemberStatus::lastTransitionTime)
             .findFirst()
-            .orElseGet(() -> view.since(member).map(MemberStatuses::text).orElse(""));
+            .orElseGet(() -> view.since(member).map(Timestamps::format).orElse(""));
     Space space = view.storage(finding).map(Storage::space).orElse(Space.UNKNOWN);
     boolean sized = space.size() > 0;
     Place place = view.latest().place(member);
@@ -122,8 +121,8 @@ final class MemberStatuses {
         sized && space.quota() > 0 ? Integer.valueOf(Storage.quotaPercent(space)) : null,
         urls(member.peerUrls()),
         urls(member.clientUrls()),
-        place.servedUntil() == null ? null : text(place.servedUntil()),
-        view.lastSeen(finding).map(MemberStatuses::text).orElse(null),
+        place.servedUntil() == null ? null : Timestamps.format(place.servedUntil()),
+        view.lastSeen(finding).map(Timestamps::format).orElse(null),
         since,
         orNull(Excerpt.cut(finding.message(), MAX_TEXT)));
   }
@@ -160,7 +159,7 @@ final class MemberStatuses {
         Member.hex(member.id()),
         orNull(member.name()),
         member.peerUrls().stream().findFirst().map(url -> Excerpt.cut(url, MAX_URL)).orElse(null),
-        view.homelessSince(finding).map(MemberStatuses::text).orElse(""),
+        view.homelessSince(finding).map(Timestamps::format).orElse(""),
         removable,
         why);
   }
@@ -173,10 +172,5 @@ final class MemberStatuses {
 
   private static @Nullable String orNull(String text) {
     return text.isEmpty() ? null : text;
-  }
-
-  /** All times on the resource are cut to seconds. */
-  static String text(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

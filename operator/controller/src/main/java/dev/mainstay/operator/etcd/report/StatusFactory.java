@@ -16,6 +16,7 @@ import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.status.Truth;
 import java.time.Clock;
 import java.time.Duration;
@@ -212,7 +213,7 @@ public final class StatusFactory {
         members.orphans(),
         members.nodesWithoutMember(),
         disruption.toStatus(seen.time().plus(VALID_FOR)),
-        new Probe(MemberStatuses.text(seen.time())),
+        new Probe(Timestamps.format(seen.time())),
         history,
         conditions,
         null,
@@ -223,7 +224,7 @@ public final class StatusFactory {
       EtcdObservation seen, @Nullable EtcdTopologyStatus before, long generation, boolean paused) {
     String summary =
         "the last round of probes began at "
-            + MemberStatuses.text(seen.time())
+            + Timestamps.format(seen.time())
             + ", longer than "
             + staleAfter.toSeconds()
             + " s ago: nothing is known about now. Check the operator's pods.";
@@ -232,7 +233,7 @@ public final class StatusFactory {
         false,
         summary,
         clusterId(seen.view()),
-        new Probe(MemberStatuses.text(seen.time())),
+        new Probe(Timestamps.format(seen.time())),
         before,
         generation,
         paused);
@@ -293,7 +294,7 @@ public final class StatusFactory {
         boxed(view.faultToleranceNow()),
         boxed(view.faultToleranceUpper()),
         view.precision(),
-        proven == null ? null : MemberStatuses.text(proven));
+        proven == null ? null : Timestamps.format(proven));
   }
 
   private static @Nullable String clusterId(TopologyView view) {

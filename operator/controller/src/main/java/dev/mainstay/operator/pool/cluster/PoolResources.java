@@ -4,14 +4,13 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Probe;
 import dev.mainstay.operator.kube.StatusWriter;
+import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public final class PoolResources implements AutoCloseable {
     var carrier = new AddressPool();
     carrier.setMetadata(StatusWriter.identity(pool));
     carrier.getMetadata().setResourceVersion(pool.getMetadata().getResourceVersion());
-    carrier.setStatus(status.with(new Probe(now.truncatedTo(ChronoUnit.SECONDS).toString())));
+    carrier.setStatus(status.with(new Probe(Timestamps.format(now))));
     return change(pool, () -> StatusWriter.apply(client, carrier));
   }
 
@@ -84,12 +83,7 @@ public final class PoolResources implements AutoCloseable {
   }
 
   private static boolean isRecent(@Nullable Probe probe, Instant now) {
-    try {
-      return probe != null
-          && Duration.between(Instant.parse(probe.time()), now).abs().compareTo(RENEWED_AFTER) < 0;
-    } catch (DateTimeException e) {
-      return false; // somebody edited the status
-    }
+    return probe != null && Timestamps.within(probe.time(), RENEWED_AFTER, now);
   }
 
   @Override

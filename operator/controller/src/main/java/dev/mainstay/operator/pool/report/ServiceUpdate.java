@@ -8,12 +8,12 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
+import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -136,7 +136,7 @@ public record ServiceUpdate(
         .withLastTransitionTime(
             old.filter(c -> line.truth().text().equals(c.getStatus()))
                 .map(Condition::getLastTransitionTime)
-                .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString()))
+                .orElse(Timestamps.format(now)))
         .build();
   }
 }
