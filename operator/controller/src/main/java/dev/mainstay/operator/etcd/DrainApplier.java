@@ -76,7 +76,7 @@ final class DrainApplier {
         .filter(node -> !failed.contains(node))
         .forEach(apiErrors::remove);
     if (!topology.getSpec().paused()) {
-      notices.forEach(notice -> record(topology, notice));
+      notices.forEach(n -> events.record(!n.warning(), topology, n.reason(), n.message()));
     }
   }
 
@@ -110,14 +110,6 @@ final class DrainApplier {
       moveError = null;
     } catch (EtcdCallException e) {
       moveError = new MoveError(String.valueOf(e.getMessage()), e.denied());
-    }
-  }
-
-  private void record(EtcdTopology topology, Notice notice) {
-    if (notice.warning()) {
-      events.warning(topology, notice.reason(), notice.message());
-    } else {
-      events.normal(topology, notice.reason(), notice.message());
     }
   }
 

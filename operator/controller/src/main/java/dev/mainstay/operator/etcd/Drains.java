@@ -3,7 +3,6 @@ package dev.mainstay.operator.etcd;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
-import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
 import dev.mainstay.operator.etcd.drain.DrainFacts;
 import dev.mainstay.operator.etcd.drain.DrainPlan;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Release;
@@ -17,6 +16,7 @@ import dev.mainstay.operator.etcd.guard.NodeGuard;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.etcd.report.DrainSafety;
+import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.NodeState;
@@ -34,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gathers the facts for {@link DrainPlanner}, and carries its plan out. It lives while this replica
@@ -42,8 +43,6 @@ import java.util.function.LongSupplier;
 public final class Drains implements DrainGuard {
   /** No event tells that traffic has moved, and kubectl adds up to 5 s to each delay. */
   private static final Duration WHILE_MOVING = Duration.ofMillis(500);
-
-  private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
 
   private final GuardObjects objects;
   private final NodeSource nodes;
@@ -82,15 +81,15 @@ public final class Drains implements DrainGuard {
   }
 
   @Override
-  public Step step(EtcdTopology topology, Optional<EtcdObservation> seen, EtcdSource source) {
+  public Step<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen) {
     if (!topology.getSpec().guardsDrains()) {
       return Step.only(null);
     }
     String name = topology.getMetadata().getName();
-    GuardStatus before = EtcdWatch.guardStatus(topology);
-    Optional<String> active = source.duplicateOf(name).or(etcd::guarded);
+    GuardStatus before = DrainReport.stored(topology);
+    Optional<String> active = etcd.duplicateOf(name).or(etcd::guarded);
     if (active.isEmpty()) { // the probes learn of the field through another informer
-      return new Step(before, false, Optional.of(WHILE_WAITING), () -> {});
+      return Step.of(before, Step.SOON, () -> {});
     }
     if (!active.get().equals(name)) {
       return Step.only(
@@ -100,10 +99,10 @@ public final class Drains implements DrainGuard {
                   .formatted(active.get())));
     }
     try {
-      DrainPlan plan =
-          plan(before, topology.getSpec().paused(), seen, source.factory(name).disruptions());
-      return new Step(
+      DrainPlan plan = decide(before, topology.getSpec().paused(), seen, etcd.disruptions(name));
+      return new Step<>(
           plan.status(),
+          List.of(),
           plan.changes().stream().anyMatch(Release.class::isInstance),
           again(plan.status()),
           () -> carryOut(topology, plan));
@@ -111,15 +110,14 @@ public final class Drains implements DrainGuard {
       // The status of etcd is written all the same.
       String error =
           "The guard's pods, budgets or Nodes cannot be read: %s.".formatted(DrainApplier.text(e));
-      return new Step(
+      return Step.of(
           DrainReport.failed(before, error, objects.namespace()),
-          false,
           again(before),
           this::forgetTimers);
     }
   }
 
-  private synchronized DrainPlan plan(
+  private synchronized DrainPlan decide(
       GuardStatus before, boolean paused, Optional<EtcdObservation> seen, Disruptions disruptions) {
     cleaned = false;
     Map<String, NodeGuard> existing = objects.list();
@@ -158,10 +156,9 @@ public final class Drains implements DrainGuard {
         .map(Permit::node);
   }
 
-  private static Optional<Duration> again(GuardStatus status) {
-    return status.waiting().isEmpty()
-        ? Optional.empty()
-        : Optional.of(moving(status).isPresent() ? WHILE_MOVING : WHILE_WAITING);
+  private static @Nullable Duration again(GuardStatus status) {
+    Duration pause = moving(status).isPresent() ? WHILE_MOVING : Step.SOON;
+    return status.waiting().isEmpty() ? null : pause;
   }
 
   private synchronized void carryOut(EtcdTopology topology, DrainPlan plan) {

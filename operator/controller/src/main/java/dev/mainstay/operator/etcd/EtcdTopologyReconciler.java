@@ -3,14 +3,8 @@ package dev.mainstay.operator.etcd;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
-import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.actions.RepairPlan.Note;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.quorum.NodeFact;
-import dev.mainstay.operator.etcd.report.Conditions;
-import dev.mainstay.operator.etcd.report.History;
-import dev.mainstay.operator.etcd.report.ReadyNote;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
@@ -21,6 +15,7 @@ import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.kube.UnreadableReporter;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Timestamps;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -29,14 +24,10 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,14 +52,13 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
-  private static final Duration WHILE_BUSY = Duration.ofSeconds(1);
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private final EtcdSource source;
   private final Backups backups;
   private final DrainGuard drains;
   private final Repairs repairs;
-  private final Function<List<NodeFact>, Optional<String>> recoveryFileProblem;
+  private final RecoveryFileProblems recoveryFiles;
   private final EventRecorder events;
   private final UnknownAnnotations annotations;
   private final Clock clock;
@@ -78,14 +68,14 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       Backups backups,
       DrainGuard drains,
       Repairs repairs,
-      Function<List<NodeFact>, Optional<String>> recoveryFileProblem,
+      RecoveryFileProblems recoveryFiles,
       EventRecorder events,
       Clock clock) {
     this.source = source;
     this.backups = backups;
     this.drains = drains;
     this.repairs = repairs;
-    this.recoveryFileProblem = recoveryFileProblem;
+    this.recoveryFiles = recoveryFiles;
     this.events = events;
     this.annotations = new UnknownAnnotations(events, Labels.BACKUP);
     this.clock = clock;
@@ -111,63 +101,48 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   }
 
   /**
-   * Decides on a status and writes it.
+   * Observes, plans, writes the status, and only then acts.
    *
    * @param writer writes the status of the object that it gets; returns false if the topology has
    *     changed since it was read
    */
   UpdateControl<EtcdTopology> reconcile(EtcdTopology topology, Predicate<EtcdTopology> writer) {
-    EtcdTopologyStatus before = writtenStatus(topology);
     String name = topology.getMetadata().getName();
     Optional<EtcdObservation> seen = source.latest(name).filter(EtcdObservation::confirmed);
-    boolean watched = source.duplicateOf(name).isEmpty();
-    if (watched
-        && seen.isEmpty()
-        && describes(before, topology)
-        && sinceProbe(before).compareTo(KEEP_UNSEEN) < 0) {
-      return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(FIRST_ROUNDS);
+    if (seen.isEmpty() && source.duplicateOf(name).isEmpty() && isRecent(topology)) {
+      return again(FIRST_ROUNDS);
     }
-    DrainGuard.Step guard = drains.step(topology, seen, source);
-    Backups.Step step =
-        backups.step(
-            topology,
-            StatusFactory.withGuard(status(topology, seen, before, guard.status()), guard.status()),
-            seen.filter(s -> watched && !source.factory(name).isStale(s)));
-    Repairs.Step repair = repairs.step(topology, guard.status());
-    List<Note> notes = new ArrayList<>(repair.notes());
-    seen.flatMap(s -> recoveryFileProblem.apply(s.view().latest().nodes()))
-        .ifPresent(text -> notes.add(new Note(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, "")));
-    EtcdTopologyStatus now = step.status().withRepairs(repair.status());
-    for (Note note : notes) {
-      now = ReadyNote.add(now, note.text());
+
+    Plan plan = plan(topology, seen);
+
+    EtcdTopologyStatus before = topology.getStatus();
+    boolean write = plan.changes(before) || plan.mustWrite() || heartbeatDue(before, plan.status());
+    if (write && !writer.test(carrier(topology, plan.status()))) {
+      return again(StatusWriter.AFTER_CONFLICT);
     }
-    boolean news = !sameMeaning(now, before);
-    boolean alive = !Objects.equals(probe(now), probe(before));
-    boolean write =
-        news || guard.mustWrite() || (alive && sinceProbe(before).compareTo(HEARTBEAT) >= 0);
-    if (write && !writer.test(carrier(topology, now))) {
-      return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(StatusWriter.AFTER_CONFLICT);
-    }
-    guard.afterWrite().run();
-    repair.afterWrite().run();
-    // Events come after the write. If the write fails, it is repeated, and the Events would be too.
-    if (news && !topology.getSpec().paused()) {
-      record(topology, before, now);
-      notes.stream()
-          .filter(note -> !ReadyNote.has(before, note.subject()))
-          .forEach(note -> events.warning(topology, note.reason(), note.text()));
-    }
-    step.afterWrite().run();
-    Duration next = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? now : before);
-    return UpdateControl.<EtcdTopology>noUpdate()
-        .rescheduleAfter(guard.again().orElse(step.busy() || repair.soon() ? WHILE_BUSY : next));
+
+    plan.act(topology, events);
+    Duration rest = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? plan.status() : before);
+    return again(plan.again().orElse(rest));
+  }
+
+  /** The guard plans first, because everything else depends on the nodes that it has released. */
+  private Plan plan(EtcdTopology topology, Optional<EtcdObservation> seen) {
+    String name = topology.getMetadata().getName();
+    StatusFactory factory = source.factory(name);
+    var drain = drains.plan(topology, seen);
+    var status = StatusFactory.withGuard(status(topology, seen, drain.status()), drain.status());
+    var fresh = seen.filter(s -> source.duplicateOf(name).isEmpty() && !factory.isStale(s));
+    var backup = backups.plan(topology, drain.status(), fresh);
+    var repair = repairs.plan(topology, drain.status());
+    var recovery = recoveryFiles.plan(seen.map(s -> s.view().latest().nodes()).orElse(List.of()));
+    status = factory.withBackups(status, backup.status(), topology.getMetadata().getGeneration());
+    return Plan.of(status.withRepairs(repair.status()), List.of(drain, repair, backup, recovery));
   }
 
   private EtcdTopologyStatus status(
-      EtcdTopology topology,
-      Optional<EtcdObservation> seen,
-      @Nullable EtcdTopologyStatus before,
-      @Nullable GuardStatus guard) {
+      EtcdTopology topology, Optional<EtcdObservation> seen, @Nullable GuardStatus guard) {
+    EtcdTopologyStatus before = topology.getStatus();
     long generation = topology.getMetadata().getGeneration();
     boolean paused = topology.getSpec().paused();
     String name = topology.getMetadata().getName();
@@ -199,26 +174,13 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
         .orElse(status);
   }
 
-  private void record(
-      EtcdTopology topology, @Nullable EtcdTopologyStatus before, EtcdTopologyStatus now) {
-    List<Transition> known =
-        before == null || before.history() == null ? List.of() : before.history();
-    List<Transition> all = now.history() == null ? List.of() : now.history();
-    for (Transition change : History.added(known, all)) {
-      String message =
-          "etcd is %s, was %s: %s".formatted(change.to(), change.from(), change.reason());
-      EtcdReason reason = Conditions.reason(change.to());
-      if (change.to().compareTo(change.from()) < 0) {
-        events.normal(topology, reason, message);
-      } else {
-        events.warning(topology, reason, message);
-      }
-    }
+  private static UpdateControl<EtcdTopology> again(Duration pause) {
+    return UpdateControl.<EtcdTopology>noUpdate().rescheduleAfter(pause);
   }
 
-  /** Whether the two are equal apart from the readings that change in every round. */
-  static boolean sameMeaning(EtcdTopologyStatus a, @Nullable EtcdTopologyStatus b) {
-    return b != null && a.withoutReadings().equals(b.withoutReadings());
+  private boolean heartbeatDue(@Nullable EtcdTopologyStatus written, EtcdTopologyStatus now) {
+    return !Objects.equals(now.probe(), probe(written))
+        && sinceProbe(written).compareTo(HEARTBEAT) >= 0;
   }
 
   private Duration untilHeartbeat(@Nullable EtcdTopologyStatus written) {
@@ -231,13 +193,11 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     if (probe == null) {
       return Duration.ZERO;
     }
-    try {
-      Duration since = Duration.between(Instant.parse(probe.time()), clock.instant());
-      // A replica whose clock is far ahead wrote this time. Waiting for it could take hours.
-      return since.compareTo(HEARTBEAT.negated()) < 0 ? HEARTBEAT : since;
-    } catch (DateTimeException e) {
-      return HEARTBEAT; // somebody edited the status
-    }
+    // After a replica whose clock is far ahead, waiting for its time could take hours.
+    return Timestamps.parse(probe.time())
+        .map(time -> Duration.between(time, clock.instant()))
+        .filter(since -> since.compareTo(HEARTBEAT.negated()) >= 0)
+        .orElse(HEARTBEAT);
   }
 
   private static @Nullable Probe probe(@Nullable EtcdTopologyStatus status) {
@@ -245,14 +205,12 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   }
 
   /** After a change of the spec, the old status may be that of another etcd. */
-  private static boolean describes(@Nullable EtcdTopologyStatus status, EtcdTopology topology) {
+  private boolean isRecent(EtcdTopology topology) {
+    EtcdTopologyStatus status = topology.getStatus();
     return status != null
         && status.state() != null
-        && topology.getMetadata().getGeneration().equals(status.observedGeneration());
-  }
-
-  private static @Nullable EtcdTopologyStatus writtenStatus(EtcdTopology topology) {
-    return topology.getStatus();
+        && topology.getMetadata().getGeneration().equals(status.observedGeneration())
+        && sinceProbe(status).compareTo(KEEP_UNSEEN) < 0;
   }
 
   /**

@@ -91,7 +91,7 @@ public record EtcdWatch(
     boolean unreadable = Unreadable.is(topology);
     GuardStatus guard =
         spec.guardsDrains() || Unreadable.has(topology, "spec.disruption")
-            ? guardStatus(topology)
+            ? DrainReport.stored(topology)
             : null;
     RepairStatus repairs = spec.wantsRepairs() && !unreadable ? repairStatus(topology) : null;
     var moves =
@@ -142,12 +142,6 @@ public record EtcdWatch(
     return Optional.ofNullable(topology.getStatus())
         .map(EtcdTopologyStatus::repairs)
         .orElse(RepairStatus.EMPTY);
-  }
-
-  static GuardStatus guardStatus(EtcdTopology topology) {
-    return Optional.ofNullable(topology.getStatus())
-        .map(EtcdTopologyStatus::drainGuard)
-        .orElse(DrainReport.INITIAL);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.RefusingMembers;
+import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.etcd.report.PageReporter;
 import dev.mainstay.operator.etcd.report.StatusFactory;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  * Runs a prober for each EtcdTopology, with a report and metrics. None of them needs the Kubernetes
  * API. Thread-safe.
  */
-public final class EtcdWatches implements EtcdSource, RepairedEtcd, AutoCloseable {
+public final class EtcdWatches implements EtcdSource, GuardedEtcd, RepairedEtcd, AutoCloseable {
   private final WatchDependencies with;
   private final Exclusions exclusions;
   private final StatusFactory unwatched;
@@ -121,6 +122,11 @@ public final class EtcdWatches implements EtcdSource, RepairedEtcd, AutoCloseabl
   @Override
   public Optional<String> guarded() {
     return guardedWatch().map(EtcdWatch::topology);
+  }
+
+  @Override
+  public Disruptions disruptions(String topology) {
+    return factory(topology).disruptions();
   }
 
   /** The drain guard's state in the resource. */

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.operator.etcd.client.EtcdCallException;
+import dev.mainstay.operator.etcd.report.Disruptions;
 import java.util.Optional;
 
 /** What the drain guard needs of the watched clusters, besides their observations. */
@@ -10,4 +11,9 @@ public interface GuardedEtcd {
 
   /** Asks the member {@code from} to hand its leadership over, and waits a few seconds for that. */
   void moveLeader(String topology, long from, long to) throws EtcdCallException;
+
+  /** The older resource that watches the same servers, if there is one. */
+  Optional<String> duplicateOf(String topology);
+
+  Disruptions disruptions(String topology);
 }

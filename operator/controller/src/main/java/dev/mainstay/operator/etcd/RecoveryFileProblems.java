@@ -1,6 +1,9 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +37,7 @@ public final class RecoveryFileProblems {
   }
 
   /** From each node's last answer. It does not wait, because a dead node must delay no status. */
-  public Optional<String> message(List<NodeFact> nodes) {
+  public Step<Void> plan(List<NodeFact> nodes) {
     nodes.forEach(this::ask);
     Map<String, String> known = Map.copyOf(causes);
     List<String> failing =
@@ -43,12 +46,15 @@ public final class RecoveryFileProblems {
             .filter(name -> !known.getOrDefault(name, "").isEmpty())
             .sorted()
             .toList();
-    return failing.stream()
-        .findFirst()
-        .map(
-            first ->
-                "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
-                    .formatted(String.join(", ", failing), first, known.get(first)));
+    if (failing.isEmpty()) {
+      return Step.only(null);
+    }
+    String text =
+        "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
+            .formatted(
+                String.join(", ", failing), failing.getFirst(), known.get(failing.getFirst()));
+    var note = new ReadyNote(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, "");
+    return new Step<>(null, List.of(note), false, null, () -> {});
   }
 
   private void ask(NodeFact node) {

@@ -7,7 +7,7 @@ import dev.mainstay.operator.etcd.journal.RepairJournal;
 import java.util.Optional;
 
 /** What the leader's repairs need of the watched clusters. */
-public interface RepairedEtcd extends GuardedEtcd {
+public interface RepairedEtcd {
   /** The latest round with the present time and settings, and what all rounds have shown. */
   record Rounds(Situation seen, ActionMemory memory) {}
 
@@ -16,6 +16,8 @@ public interface RepairedEtcd extends GuardedEtcd {
 
   /** Asks the leader {@code through} to remove another member, and waits a few seconds for that. */
   void removeMember(String topology, long through, long member) throws EtcdCallException;
+
+  void moveLeader(String topology, long from, long to) throws EtcdCallException;
 
   RepairJournal journal();
 }

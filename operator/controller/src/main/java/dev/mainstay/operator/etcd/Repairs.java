@@ -9,10 +9,10 @@ import dev.mainstay.operator.etcd.actions.Attempts;
 import dev.mainstay.operator.etcd.actions.RepairFacts;
 import dev.mainstay.operator.etcd.actions.RepairPlan;
 import dev.mainstay.operator.etcd.actions.RepairPlan.Call;
-import dev.mainstay.operator.etcd.actions.RepairPlan.Note;
 import dev.mainstay.operator.etcd.actions.RepairPlanner;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
-import dev.mainstay.operator.etcd.report.ReadyNote;
+import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.RootCause;
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Repairs {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
-  private static final Note DISABLED =
-      new Note(
+  private static final ReadyNote DISABLED =
+      new ReadyNote(
           EtcdReason.REPAIRS_DISABLED,
           "spec.actions.mode is Repair, but Mainstay only recommends.",
           "Upgrade the chart with maintenance.enabled=true.");
@@ -45,15 +45,6 @@ public final class Repairs {
   private final RepairedEtcd etcd;
   private final Function<String, Optional<NodeState>> nodes;
   private final Map<String, String> callErrors = new ConcurrentHashMap<>();
-
-  /**
-   * The repairs' part of a reconcile.
-   *
-   * @param status null unless the mode is Repair
-   * @param soon whether to decide again in a moment
-   * @param afterWrite to be run when the resource has this status
-   */
-  record Step(@Nullable RepairStatus status, List<Note> notes, boolean soon, Runnable afterWrite) {}
 
   /**
    * Creates an instance that continues from the status of each resource.
@@ -68,7 +59,7 @@ public final class Repairs {
   }
 
   /** Reads and decides, but changes nothing. {@code guard}: its state in this reconcile. */
-  Step step(EtcdTopology topology, @Nullable GuardStatus guard) {
+  public Step<RepairStatus> plan(EtcdTopology topology, @Nullable GuardStatus guard) {
     String name = topology.getMetadata().getName();
     boolean wanted = topology.getSpec().wantsRepairs();
     boolean allowed = wanted && enabled;
@@ -100,11 +91,12 @@ public final class Repairs {
                 .map(RepairPlanner::plan);
     RepairPlan plan =
         decide.get().orElse(new RepairPlan(before, null, List.of(), List.of(), false));
-    return new Step(
+    return new Step<>(
         wanted ? plan.status() : null,
         Stream.concat(Stream.of(DISABLED).filter(_ -> wanted && !enabled), plan.notes().stream())
             .toList(),
-        plan.soon(),
+        false,
+        plan.soon() ? Step.SOON : null,
         () -> {
           plan.ended().forEach(repair -> end(name, repair));
           Optional.ofNullable(plan.call()).ifPresent(call -> send(name, call, decide.get()));

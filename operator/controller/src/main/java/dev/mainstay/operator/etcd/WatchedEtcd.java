@@ -155,14 +155,16 @@ final class WatchedEtcd {
   private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
     ActionMemory known = actions;
     RepairStatus repairs = watch.repairs();
-    return status
-        .withRepairs(repairs == null ? null : with.journal().complete(watch.topology(), repairs))
-        .withBackup(watch.backup(), status.conditions())
-        .withAdvice(
-            watch.recommend()
-                ? ActionPlanner.plan(situation(seen, with.clock().instant()), known)
-                : null,
-            recovery.published(targets(), seen.view()).orElse(null));
+    return ActionPlanner.withoutOwnRemovals(
+        status
+            .withRepairs(
+                repairs == null ? null : with.journal().complete(watch.topology(), repairs))
+            .withBackup(watch.backup(), status.conditions())
+            .withAdvice(
+                watch.recommend()
+                    ? ActionPlanner.plan(situation(seen, with.clock().instant()), known)
+                    : null,
+                recovery.published(targets(), seen.view()).orElse(null)));
   }
 
   private Situation situation(EtcdObservation seen, Instant at) {

@@ -13,4 +13,12 @@ public interface EventRecorder {
 
   /** Records something that a human should look at. */
   void warning(HasMetadata on, Reason reason, String message);
+
+  default void record(boolean good, HasMetadata on, Reason reason, String message) {
+    if (good) {
+      normal(on, reason, message);
+    } else {
+      warning(on, reason, message);
+    }
+  }
 }

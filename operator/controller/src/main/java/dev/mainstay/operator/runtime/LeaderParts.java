@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.Drains;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.KubeBackupPods;
 import dev.mainstay.operator.etcd.Repairs;
+import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.guard.KubeGuardObjects;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.Nodes;
@@ -73,10 +74,11 @@ final class LeaderParts {
                 settings::layout,
                 events,
                 probes.json,
-                probes.clock),
+                probes.clock,
+                new UnwrittenStatus()),
             drains,
             new Repairs(settings.maintenance(), probes.etcd, nodes::state),
-            probes.recoveryFiles::message,
+            probes.recoveryFiles,
             events,
             probes.clock),
         drains,

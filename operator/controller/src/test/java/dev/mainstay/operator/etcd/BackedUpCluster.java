@@ -10,7 +10,9 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
+import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
+import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -76,15 +78,16 @@ final class BackedUpCluster implements EventRecorder {
               () -> layout,
               this,
               new ObjectMapper(),
-              prober.time);
+              prober.time,
+              new UnwrittenStatus());
     }
     var _ =
         new EtcdTopologyReconciler(
                 prober,
                 backups,
-                (_, _, _) -> DrainGuard.Step.only(guard),
+                (_, _) -> Step.only(guard),
                 RepairedCluster.withoutRounds(),
-                _ -> Optional.empty(),
+                new RecoveryFileProblems(_ -> Optional.empty(), Runnable::run, prober.time::nanos),
                 this,
                 prober.time)
             .reconcile(topology, this::write);

@@ -13,6 +13,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec.Topology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Pages;
@@ -379,14 +380,14 @@ class EtcdTopologyReconcilerTest {
                   () -> Layout.KUBEADM,
                   this,
                   new ObjectMapper(),
-                  prober.time),
+                  prober.time,
+                  new UnwrittenStatus()),
               DrainGuard.DISABLED,
               RepairedCluster.withoutRounds(),
               new RecoveryFileProblems(
-                      node -> Optional.ofNullable(recoveryPages.get(node.name())),
-                      Runnable::run,
-                      () -> prober.time.millis() * 1_000_000)
-                  ::message,
+                  node -> Optional.ofNullable(recoveryPages.get(node.name())),
+                  Runnable::run,
+                  () -> prober.time.millis() * 1_000_000),
               this,
               prober.time);
     }

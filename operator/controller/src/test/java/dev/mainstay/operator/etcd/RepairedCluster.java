@@ -11,12 +11,12 @@ import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
 import dev.mainstay.operator.etcd.RepairedEtcd.Rounds;
-import dev.mainstay.operator.etcd.actions.RepairPlan.Note;
 import dev.mainstay.operator.etcd.actions.SimulatedRounds;
 import dev.mainstay.operator.etcd.actions.SimulatedRounds.Fate;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.journal.RepairJournal;
+import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.kube.NodeState;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -92,11 +92,11 @@ final class RepairedCluster implements RepairedEtcd {
   RepairedCluster seconds(int seconds) {
     for (int i = 0; i < seconds; i += SimulatedRounds.STEP_SECONDS) {
       etcd.round();
-      Repairs.Step step = repairs.step(topology(), guard);
+      var step = repairs.plan(topology(), guard);
       status = step.status();
-      notes = step.notes().stream().map(Note::text).collect(Collectors.joining(" "));
+      notes = step.notes().stream().map(ReadyNote::text).collect(Collectors.joining(" "));
       if (!results().contains(Result.Running) || afterWrite.getAsBoolean()) {
-        step.afterWrite().run();
+        step.act().run();
       }
     }
     return this;
@@ -159,10 +159,5 @@ final class RepairedCluster implements RepairedEtcd {
   @Override
   public RepairJournal journal() {
     return journal;
-  }
-
-  @Override
-  public Optional<String> guarded() {
-    return Optional.empty();
   }
 }

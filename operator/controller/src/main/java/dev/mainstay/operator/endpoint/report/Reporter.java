@@ -89,11 +89,7 @@ public final class Reporter {
     ControlPlaneEndpointStatus told = memory.told == null ? before : memory.told;
     memory.told = after;
     for (EventTexts.Item item : EventTexts.of(told, after)) {
-      if (item.good()) {
-        events.normal(seen.endpoint(), item.reason(), item.text());
-      } else {
-        events.warning(seen.endpoint(), item.reason(), item.text());
-      }
+      events.record(item.good(), seen.endpoint(), item.reason(), item.text());
     }
     return UpdateControl.patchStatus(
         carrier(seen.endpoint(), after.with(after.conditions(), heartbeat.stamp(seen.now()))));

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
-import dev.mainstay.operator.etcd.actions.RepairPlan.Note;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
@@ -60,7 +60,7 @@ record LostMember(RepairFacts facts, Finding member) {
         .formatted(name());
   }
 
-  Note note() {
+  ReadyNote note() {
     // The last round of probes may be older than the deletion.
     String earlyJoin =
         member.node() == null || RepairFacts.DELETED.equals(facts.nodeUids().get(member.node()))
@@ -68,7 +68,7 @@ record LostMember(RepairFacts facts, Finding member) {
             : "The new Node %s has its name or address, and can make it look alive. If that is a new machine, run kubeadm reset there, delete that Node, wait for the removal, and join again."
                 .formatted(member.node());
     boolean kubeadm = facts.seen().targets().layout() == Layout.KUBEADM;
-    return new Note(
+    return new ReadyNote(
         EtcdReason.MEMBER_BLOCKS_JOIN,
         subject(),
         removal() + (kubeadm ? " " + earlyJoin : "") + " See docs/replace-node.md.");

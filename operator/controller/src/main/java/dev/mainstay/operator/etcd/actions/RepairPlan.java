@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.actions;
 
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
-import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.etcd.step.ReadyNote;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param soon whether the next rounds may change the decision without changing the status
  */
 public record RepairPlan(
-    RepairStatus status, @Nullable Call call, List<Repair> ended, List<Note> notes, boolean soon) {
+    RepairStatus status,
+    @Nullable Call call,
+    List<Repair> ended,
+    List<ReadyNote> notes,
+    boolean soon) {
 
   /**
    * A request to etcd's leader.
@@ -24,11 +28,4 @@ public record RepairPlan(
    * @param target the member to remove, or the next leader
    */
   public record Call(Repair repair, long leader, long target) {}
-
-  /** A warning. Its first sentence, the {@code subject}, stays the same while its cause does. */
-  public record Note(EtcdReason reason, String subject, String advice) {
-    public String text() {
-      return (subject + " " + advice).strip();
-    }
-  }
 }

@@ -1,5 +1,7 @@
 package dev.mainstay.operator.etcd.drain;
 
+import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Gone;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
@@ -262,5 +264,11 @@ public final class DrainReport {
 
   private List<String> names(Predicate<GuardedNode> wanted) {
     return nodes.stream().filter(wanted).map(GuardedNode::name).toList();
+  }
+
+  public static GuardStatus stored(EtcdTopology topology) {
+    return Optional.ofNullable(topology.getStatus())
+        .map(EtcdTopologyStatus::drainGuard)
+        .orElse(INITIAL);
   }
 }

@@ -92,7 +92,9 @@ public final class RepairJournal {
             client.resources(EtcdTopology.class).withName(entry.topology()).get();
         if (topology != null) {
           writeLine(client, topology, entry.repair());
-          recordEvent(events, topology, entry.repair());
+          boolean good = entry.repair().result() == Result.Succeeded;
+          EtcdReason reason = good ? EtcdReason.REPAIRED : EtcdReason.REPAIR_FAILED;
+          events.record(good, topology, reason, entry.repair().message());
         }
         forget(entry);
       } catch (KubernetesClientException e) {
@@ -125,13 +127,5 @@ public final class RepairJournal {
         status.withRepairs(
             Objects.requireNonNullElse(status.repairs(), RepairStatus.EMPTY).with(repair)));
     StatusWriter.apply(client, carrier);
-  }
-
-  private static void recordEvent(EventRecorder events, EtcdTopology topology, Repair repair) {
-    if (repair.result() == Result.Succeeded) {
-      events.normal(topology, EtcdReason.REPAIRED, repair.message());
-    } else {
-      events.warning(topology, EtcdReason.REPAIR_FAILED, repair.message());
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.report;
 
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the history that the resource has with the changes that this replica saw.
@@ -36,6 +38,10 @@ public final class History {
       }
     }
     return List.copyOf(all.subList(Math.max(0, all.size() - MAX), all.size()));
+  }
+
+  public static List<Transition> of(@Nullable EtcdTopologyStatus status) {
+    return status == null || status.history() == null ? List.of() : status.history();
   }
 
   /** The entries of {@code joined} that are missing in {@code written}. */

@@ -1,12 +1,15 @@
 package dev.mainstay.operator.etcd.report;
 
+import static dev.mainstay.operator.status.ConditionType.BACKUP_CURRENT;
+import static dev.mainstay.operator.status.ConditionType.BACKUP_RESTORABLE;
+
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
-import dev.mainstay.operator.etcd.actions.ActionPlanner;
+import dev.mainstay.operator.etcd.backup.BackupReport;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Finding.Vote;
@@ -102,15 +105,28 @@ public final class StatusFactory {
     return withGuard(
         isStale(seen)
             ? stale(seen, before, generation, paused)
-            : ActionPlanner.withoutOwnRemovals(
-                advice.apply(
-                    seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused))),
+            : advice.apply(
+                seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused)),
         guard);
   }
 
   public static EtcdTopologyStatus withGuard(
       EtcdTopologyStatus status, @Nullable GuardStatus guard) {
     return status.withDisruption(Objects.requireNonNull(status.disruption()).withGuard(guard));
+  }
+
+  /** Adds the backups, or removes their conditions if {@code backups} is null. */
+  public EtcdTopologyStatus withBackups(
+      EtcdTopologyStatus status, @Nullable BackupReport backups, long generation) {
+    ConditionSet all = set(status, generation);
+    if (backups == null) {
+      var types = List.of(BACKUP_CURRENT.text(), BACKUP_RESTORABLE.text());
+      return status.withBackup(
+          null, all.toList().stream().filter(c -> !types.contains(c.type())).toList());
+    }
+    all.put(BACKUP_CURRENT, backups.conditions().current());
+    all.put(BACKUP_RESTORABLE, backups.conditions().restorable());
+    return status.withBackup(backups.status(), all.toList());
   }
 
   /** The status for a resource of which there is no observation. */
@@ -192,7 +208,7 @@ public final class StatusFactory {
     String summary = Summary.of(view);
     var history =
         History.join(
-            before == null || before.history() == null ? List.of() : before.history(),
+            History.of(before),
             before == null || before.state() == null ? State.Unknown : before.state(),
             view.history(),
             observer);

@@ -5,7 +5,6 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
-import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.Drains;
 import dev.mainstay.operator.etcd.GuardedEtcd;
 import dev.mainstay.operator.etcd.SimulatedProber;
@@ -15,6 +14,7 @@ import dev.mainstay.operator.etcd.guard.FakeGuardObjects;
 import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.NodeState;
@@ -120,14 +120,14 @@ final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
     if (sim.leader() == 0) {
       return this; // without a quorum no API server works
     }
-    DrainGuard.Step step = operator.step(topology(), prober.latest(), prober);
+    var step = operator.plan(topology(), prober.latest());
     stored = StatusFactory.withGuard(stored == null ? prober.status() : stored, step.status());
     prober.factory.disruptions().recorded(step.status());
     if (diesAfterWrite) {
       diesAfterWrite = false;
       operator = newOperator();
     } else {
-      step.afterWrite().run();
+      step.act().run();
     }
     List.copyOf(draining).forEach(this::evictGuard);
     return this;
@@ -237,5 +237,15 @@ final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
   @Override
   public void warning(HasMetadata on, Reason reason, String message) {
     events.add("Warning " + reason.text() + ": " + message);
+  }
+
+  @Override
+  public Optional<String> duplicateOf(String topology) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Disruptions disruptions(String topology) {
+    return prober.factory.disruptions();
   }
 }

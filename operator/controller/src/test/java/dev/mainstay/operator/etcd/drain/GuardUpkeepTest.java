@@ -133,8 +133,7 @@ class GuardUpkeepTest {
   void withoutRightsTheStatusNamesTheChartValue() {
     var cluster = new DrainedCluster(3);
 
-    DrainGuard.Step step =
-        DrainGuard.DISABLED.step(cluster.topology(), Optional.empty(), cluster.prober);
+    var step = DrainGuard.DISABLED.plan(cluster.topology(), Optional.empty());
 
     assertThat(step.status().message()).contains("maintenance.enabled=true");
   }

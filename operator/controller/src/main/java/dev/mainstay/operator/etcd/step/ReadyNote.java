@@ -1,9 +1,10 @@
-package dev.mainstay.operator.etcd.report;
+package dev.mainstay.operator.etcd.step;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.List;
 import java.util.Objects;
@@ -13,15 +14,19 @@ import org.jspecify.annotations.Nullable;
  * A warning at the end of the message of Ready. It has no condition of its own, because released
  * CRDs allow 16 and all are in use. After a rollback the operator would keep a 17th, and the API
  * server would refuse every status.
+ *
+ * @param subject the first sentence, which stays the same while its cause does
  */
-public final class ReadyNote {
-  private ReadyNote() {}
+public record ReadyNote(EtcdReason reason, String subject, String advice) {
+  public String text() {
+    return (subject + " " + advice).strip();
+  }
 
-  public static EtcdTopologyStatus add(EtcdTopologyStatus status, String note) {
+  public EtcdTopologyStatus addTo(EtcdTopologyStatus status) {
     return status.withBackup(
         status.backup(),
         conditions(status).stream()
-            .map(c -> c.type().equals(ConditionType.READY.text()) ? noted(c, note) : c)
+            .map(c -> c.type().equals(ConditionType.READY.text()) ? noted(c, text()) : c)
             .toList());
   }
 

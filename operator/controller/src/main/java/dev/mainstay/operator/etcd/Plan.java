@@ -1,0 +1,61 @@
+package dev.mainstay.operator.etcd;
+
+import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.operator.etcd.report.Conditions;
+import dev.mainstay.operator.etcd.report.History;
+import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.kube.EventRecorder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The status that one reconcile writes, and the steps that follow it. */
+record Plan(EtcdTopologyStatus status, List<ReadyNote> notes, List<Step<?>> steps) {
+  static Plan of(EtcdTopologyStatus status, List<Step<?>> steps) {
+    List<ReadyNote> notes = steps.stream().flatMap(step -> step.notes().stream()).toList();
+    EtcdTopologyStatus noted = status;
+    for (ReadyNote note : notes) {
+      noted = note.addTo(noted);
+    }
+    return new Plan(noted, notes, steps);
+  }
+
+  /** Whether more has changed than the readings that change in every round. */
+  boolean changes(@Nullable EtcdTopologyStatus before) {
+    return before == null || !status.withoutReadings().equals(before.withoutReadings());
+  }
+
+  boolean mustWrite() {
+    return steps.stream().anyMatch(Step::mustWrite);
+  }
+
+  Optional<Duration> again() {
+    return steps.stream().flatMap(step -> Stream.ofNullable(step.again())).min(Duration::compareTo);
+  }
+
+  /** Also after a failed step the Events are sent, because the next reconcile sees no change. */
+  void act(EtcdTopology topology, EventRecorder events) {
+    try {
+      steps.forEach(step -> step.act().run());
+    } finally {
+      if (changes(topology.getStatus()) && !topology.getSpec().paused()) {
+        announce(topology, events);
+      }
+    }
+  }
+
+  private void announce(EtcdTopology topology, EventRecorder events) {
+    for (Transition t : History.added(History.of(topology.getStatus()), History.of(status))) {
+      String message = "etcd is %s, was %s: %s".formatted(t.to(), t.from(), t.reason());
+      events.record(t.to().compareTo(t.from()) < 0, topology, Conditions.reason(t.to()), message);
+    }
+    notes.stream()
+        .filter(note -> !ReadyNote.has(topology.getStatus(), note.subject()))
+        .forEach(note -> events.warning(topology, note.reason(), note.text()));
+  }
+}

@@ -1,0 +1,32 @@
+package dev.mainstay.operator.etcd.step;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one feature has planned in a reconcile.
+ *
+ * @param status the feature's part of the status; null while it is turned off
+ * @param mustWrite whether also an unchanged status has to be written. That write fails if the
+ *     resource has changed, so {@code act} never runs on an outdated permit
+ * @param again when to plan again; null if that need not be soon
+ * @param act runs only when the resource has this status
+ */
+public record Step<S>(
+    @Nullable S status,
+    List<ReadyNote> notes,
+    boolean mustWrite,
+    @Nullable Duration again,
+    Runnable act) {
+  /** The usual value of {@code again}. */
+  public static final Duration SOON = Duration.ofSeconds(1);
+
+  public static <S> Step<S> of(@Nullable S status, @Nullable Duration again, Runnable act) {
+    return new Step<>(status, List.of(), false, again, act);
+  }
+
+  public static <S> Step<S> only(@Nullable S status) {
+    return of(status, null, () -> {});
+  }
+}
