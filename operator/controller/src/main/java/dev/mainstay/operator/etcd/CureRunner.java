@@ -12,8 +12,10 @@ import dev.mainstay.operator.etcd.cure.CureFacts.Reading;
 import dev.mainstay.operator.etcd.cure.CureFacts.Replica;
 import dev.mainstay.operator.etcd.cure.CurePlanner;
 import dev.mainstay.operator.etcd.cure.CureStep;
+import dev.mainstay.operator.etcd.journal.RepairJournal;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.kube.LoopGuard;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +46,7 @@ final class CureRunner {
   private final String topology;
   private final Supplier<EtcdWatch> watch;
   private final Function<EtcdClient, CureCalls> calls;
-  private final WatchDependencies with;
+  private final Dependencies with;
   private final CurePeers peers;
   private final LoopGuard guard = new LoopGuard("cure of a full database");
   private final long created;
@@ -53,8 +57,18 @@ final class CureRunner {
   private volatile boolean closed;
   private volatile String progress = "";
 
-  CureRunner(
-      Supplier<EtcdWatch> watch, Function<EtcdClient, CureCalls> calls, WatchDependencies with) {
+  /** {@code maintenance}: whether the chart allows changes of etcd. */
+  public record Dependencies(
+      Function<EtcdWatch, EtcdClient> clients,
+      BooleanSupplier apiReachable,
+      Clock clock,
+      LongSupplier nanos,
+      String observer,
+      RepairJournal journal,
+      CureNotes cures,
+      boolean maintenance) {}
+
+  CureRunner(Supplier<EtcdWatch> watch, Function<EtcdClient, CureCalls> calls, Dependencies with) {
     this.topology = watch.get().topology();
     this.watch = watch;
     this.calls = calls;

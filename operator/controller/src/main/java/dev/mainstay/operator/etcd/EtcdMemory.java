@@ -7,13 +7,10 @@ import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import dev.mainstay.operator.etcd.recovery.Recovery;
-import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import dev.mainstay.operator.status.RootCause;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +19,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the member lists of etcd and the changes of its state on disk. So a replica that restarts
  * while no API server answers knows which members to ask, which changes it has to write later, and
- * which recovery plan somebody is following. It also leaves the recovery file for the sidecar.
+ * which recovery plan somebody is following.
  */
 public final class EtcdMemory {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMemory.class);
@@ -40,8 +36,6 @@ public final class EtcdMemory {
   private final Executor threads;
   private final Map<String, Kept> loaded;
   private final Map<String, Kept> latest = new TreeMap<>();
-  private volatile @Nullable RecoveryFile steps;
-  private volatile String stepsProblem = "";
 
   /**
    * The members to ask, and the changes that may not be written to the resource yet.
@@ -98,24 +92,6 @@ public final class EtcdMemory {
     }
   }
 
-  /** Leaves the file for the sidecar, if it says something new. As quick as {@link #observed}. */
-  synchronized void offer(RecoveryFile next) {
-    RecoveryFile before = steps;
-    if (before == null || next.supersedes(before) || !stepsProblem.isEmpty()) {
-      steps = next;
-      threads.execute(this::saveSteps);
-    }
-  }
-
-  /** Why the node has no current recovery file, or empty text. {@code sidecar}: its report. */
-  public String recoveryFileProblem(Path sidecar) {
-    try {
-      return stepsProblem.isEmpty() ? Files.readString(sidecar).strip() : stepsProblem;
-    } catch (IOException e) {
-      return ""; // the sidecar leaves a report only while it fails
-    }
-  }
-
   /** Compares everything except term and index, which grow all the time. */
   private static boolean same(Kept a, Kept b) {
     return a.membership().clusterId() == b.membership().clusterId()
@@ -134,25 +110,6 @@ public final class EtcdMemory {
         LOG.atWarn()
             .addKeyValue("error", RootCause.of(e))
             .log("member list of etcd not kept on disk; a restart without API server forgets it");
-      }
-    }
-  }
-
-  private void saveSteps() {
-    synchronized (file) {
-      try {
-        new AtomicFile(file.resolveSibling("recovery.txt"))
-            .writeDurably(Objects.requireNonNull(steps).text().getBytes(StandardCharsets.UTF_8));
-        stepsProblem = "";
-      } catch (IOException e) {
-        if (stepsProblem.isEmpty()) {
-          LOG.atWarn()
-              .addKeyValue("error", RootCause.of(e))
-              .log("recovery steps not written; the node keeps its older file");
-        }
-        stepsProblem =
-            "the operator cannot write its volume state (%s). Check the kubelet's disk"
-                .formatted(e.getMessage());
       }
     }
   }

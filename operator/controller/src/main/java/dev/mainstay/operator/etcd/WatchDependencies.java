@@ -33,7 +33,13 @@ public record WatchDependencies(
     MeterRegistry registry,
     AddressSurvival addresses,
     EtcdMemory memory,
+    RecoveryFileWriter recoveryFile,
     int pagePort,
     RepairJournal journal,
     CureNotes cures,
-    boolean maintenance) {}
+    boolean maintenance) {
+  CureRunner.Dependencies forCure() {
+    return new CureRunner.Dependencies(
+        clients, apiReachable, clock, nanos, observer, journal, cures, maintenance);
+  }
+}

@@ -66,7 +66,7 @@ final class WatchedEtcd {
             with.addresses(),
             with.observer(),
             this::advise);
-    cure = new CureRunner(this::watch, own -> CureCalls.of(own, prober), with);
+    cure = new CureRunner(this::watch, own -> CureCalls.of(own, prober), with.forCure());
     reporter =
         new PageReporter(
             prober::latest,
@@ -140,7 +140,7 @@ final class WatchedEtcd {
     with.memory().observed(seen, watch, next);
     if (hasRecoveryFile.test(this)) {
       RecoveryFile.of(with.observer(), targets, seen.view(), next, with.pagePort(), watch.backup())
-          .ifPresent(with.memory()::offer);
+          .ifPresent(with.recoveryFile()::offer);
     }
   }
 

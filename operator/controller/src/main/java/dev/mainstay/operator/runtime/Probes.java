@@ -15,6 +15,7 @@ import dev.mainstay.operator.etcd.EtcdMemory;
 import dev.mainstay.operator.etcd.EtcdWatch;
 import dev.mainstay.operator.etcd.EtcdWatches;
 import dev.mainstay.operator.etcd.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.RecoveryFileWriter;
 import dev.mainstay.operator.etcd.WatchDependencies;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
@@ -99,8 +100,8 @@ final class Probes implements AutoCloseable {
             settings.httpPort(),
             () -> targets.token().token(),
             threads);
-    var memory = new EtcdMemory(settings.stateDir(), json, threads);
-    recoveryFileProblem = () -> memory.recoveryFileProblem(settings.recoveryReport()) + "\n";
+    var recoveryFile = new RecoveryFileWriter(settings.stateDir(), threads);
+    recoveryFileProblem = () -> recoveryFile.problem(settings.recoveryReport()) + "\n";
     recoveryFiles =
         new RecoveryFileProblems(
             node ->
@@ -128,7 +129,8 @@ final class Probes implements AutoCloseable {
                 settings.node(),
                 registry,
                 new FaultTolerance(observer, clock),
-                memory,
+                new EtcdMemory(settings.stateDir(), json, threads),
+                recoveryFile,
                 settings.httpPort(),
                 new RepairJournal(registry),
                 cures,

@@ -4,9 +4,7 @@ import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.journal.RepairJournal;
-import dev.mainstay.operator.status.AddressSurvival;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +37,7 @@ final class CuringReplicas {
   private final Path folder;
   private final Map<String, Running> running = new TreeMap<>();
 
-  private record Running(CureRunner runner, WatchDependencies with) {}
+  private record Running(CureRunner runner, CureRunner.Dependencies with) {}
 
   CuringReplicas(Path folder) {
     this.folder = folder;
@@ -50,18 +48,12 @@ final class CuringReplicas {
     Path state = folder.resolve(node);
     var registry = new SimpleMeterRegistry();
     var with =
-        new WatchDependencies(
+        new CureRunner.Dependencies(
             _ -> etcd,
-            MetricsDetour.NONE,
             () -> apiReachable,
             time,
             time::nanos,
-            Duration.ZERO,
             node,
-            registry,
-            AddressSurvival.NO_ADDRESS,
-            new EtcdMemory(state, EtcdSamples.JSON, _ -> {}),
-            9430,
             new RepairJournal(registry),
             new CureNotes(state, EtcdSamples.JSON, this::page),
             maintenance);

@@ -11,11 +11,9 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import dev.mainstay.operator.etcd.recovery.Recovery;
-import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,24 +25,6 @@ class EtcdMemoryTest {
   private static final ObjectMapper JSON = new ObjectMapper().registerModule(new JavaTimeModule());
 
   @TempDir Path folder;
-
-  @Test
-  void recoveryFileThatCannotBeWrittenIsReportedAndTriedAgain() throws Exception {
-    // Given
-    var memory = new EtcdMemory(folder, JSON, Runnable::run);
-    var steps = new RecoveryFile(SimulatedEtcd.START, "same");
-    Path obstacle = Files.createDirectory(folder.resolve("recovery.txt.new"));
-
-    // When
-    memory.offer(steps);
-
-    // Then
-    assertThat(memory.recoveryFileProblem(folder.resolve("none"))).contains("cannot write");
-    Files.delete(obstacle);
-    memory.offer(steps);
-    assertThat(folder.resolve("recovery.txt")).exists();
-    assertThat(memory.recoveryFileProblem(folder.resolve("none"))).isEmpty();
-  }
 
   @Test
   void membersAndHistoryAreKnownAfterRestart() {
@@ -108,23 +88,6 @@ class EtcdMemoryTest {
 
     // Then
     assertThat(kept().take(watch()).orElseThrow().recovery()).isEqualTo(Recovery.NONE);
-  }
-
-  @ParameterizedTest(name = "{0} after {1} hours: dated {2} hours later")
-  @CsvSource({"same, 23, 0", "same, 24, 24", "other, 1, 1"})
-  void recoveryFileIsWrittenAfterChangeAndOnceADay(String body, int hours, int dated) {
-    // Given
-    EtcdMemory memory = kept();
-    memory.offer(new RecoveryFile(SimulatedEtcd.START, "same"));
-
-    // When
-    memory.offer(new RecoveryFile(SimulatedEtcd.START.plus(Duration.ofHours(hours)), body));
-
-    // Then
-    assertThat(folder.resolve("recovery.txt"))
-        .content()
-        .startsWith("# " + SimulatedEtcd.START.plus(Duration.ofHours(dated)))
-        .endsWith(body);
   }
 
   @Test

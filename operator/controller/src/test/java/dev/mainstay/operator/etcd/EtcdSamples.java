@@ -123,6 +123,7 @@ public final class EtcdSamples {
             registry,
             AddressSurvival.NO_ADDRESS,
             new EtcdMemory(folder, JSON, save -> {}),
+            new RecoveryFileWriter(folder, save -> {}),
             9430,
             new RepairJournal(registry),
             new CureNotes(folder, JSON, _ -> Optional.empty()),

@@ -14,7 +14,6 @@ import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -75,31 +74,11 @@ public final class ActionPlanner {
   }
 
   /**
-   * The member that gets the request. A defragmentation is sent to the member itself, everything
-   * else to a member that participates and will not be removed.
-   */
-  static Optional<Finding> executor(Situation seen, Remedy remedy) {
-    Comparator<Finding> leaderFirst =
-        Comparator.comparing((Finding f) -> !seen.leader().equals(Optional.of(f)))
-            .thenComparing(Finding::title);
-    Optional<Finding> executor =
-        switch (remedy.type()) {
-          case Defragment -> seen.finding(remedy.memberId()).filter(Finding::good);
-          case MoveLeader -> seen.leader();
-          case DisarmNoSpace, EvictLearner, RemoveOrphan ->
-              seen.findings().stream()
-                  .filter(Situation::participates)
-                  .filter(f -> f.member().id() != remedy.memberId())
-                  .min(leaderFirst);
-        };
-    return executor.filter(f -> Etcdctl.of(seen.targets(), f).isPresent());
-  }
-
-  /**
    * Empty if no member can get the request. All text that comes from etcd is quoted for the shell.
    */
   static Optional<String> command(Situation seen, ActionMemory memory, Remedy remedy) {
-    return executor(seen, remedy)
+    return remedy
+        .executor(seen)
         .flatMap(f -> Etcdctl.of(seen.targets(), f))
         .flatMap(etcdctl -> arguments(seen, memory, remedy).map(a -> etcdctl + " " + a));
   }

@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
+import dev.mainstay.operator.etcd.safety.Successors;
 import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,6 @@ final class Gates {
   private static final Duration SETTLED = Duration.ofMinutes(5);
   private static final Duration JOINING = Duration.ofMinutes(10);
   private static final Duration LEADERSHIP = Duration.ofMinutes(10);
-  private static final long LAG = 1000;
   private static final String SEE_PAGE = " The status page has all steps.";
 
   private static final List<Gate> ALL =
@@ -97,7 +98,7 @@ final class Gates {
     return found;
   }
 
-  /** The first objection to a repair. It has times of its own, and needs no command. */
+  /** The first objection to a repair. Gates about waiting and printed commands do not apply. */
   static Optional<String> againstRepair(Situation seen, ActionMemory memory, Remedy remedy) {
     return objections(seen, memory, remedy).stream()
         .filter(b -> OF_REPAIRS.contains(b.gate()))
@@ -128,17 +129,15 @@ final class Gates {
 
   /** The voters that keep up and are not cordoned, by name. */
   static Stream<Finding> successors(Situation seen, ActionMemory memory) {
-    Optional<MemberStatus> leader = seen.leader().flatMap(l -> memory.status(l.member().id()));
+    MemberStatus leader = seen.leader().flatMap(l -> memory.status(l.member().id())).orElse(null);
+    if (leader == null) {
+      return Stream.empty();
+    }
+    Predicate<MemberStatus> keepsUp = status -> Successors.keepsUpNow(leader, status);
     return seen.findings().stream()
-        .filter(Situation::participates)
-        .filter(f -> !seen.isCordoned(f))
-        .filter(f -> leader.isPresent() && f.member().id() != leader.get().memberId())
-        .filter(
-            f ->
-                memory
-                    .status(f.member().id())
-                    .filter(s -> leader.orElseThrow().appliedIndex() - s.appliedIndex() <= LAG)
-                    .isPresent())
+        .filter(f -> Successors.mayLead(seen.view(), f))
+        .filter(f -> !seen.isCordoned(f) && f.member().id() != leader.memberId())
+        .filter(f -> memory.status(f.member().id()).filter(keepsUp).isPresent())
         .sorted(Comparator.comparing(Finding::title));
   }
 
@@ -217,9 +216,7 @@ final class Gates {
   private @Nullable String noExecutor() {
     return seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
         ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
-        : when(
-            ActionPlanner.executor(seen, remedy).isEmpty(),
-            "no member that takes part can be asked to do it.");
+        : when(remedy.executor(seen).isEmpty(), "no member that takes part can be asked to do it.");
   }
 
   /** The reason for a removal is that the member is dead, so that must be proven, and last. */

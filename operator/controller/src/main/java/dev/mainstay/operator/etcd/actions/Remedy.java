@@ -8,7 +8,9 @@ import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An action that would help. {@code memberId} is unsigned; it is 0 if the action is for the whole
@@ -108,5 +110,26 @@ record Remedy(ActionType type, long memberId) {
     long percent = space.size() == 0 ? 0 : 100 * free / space.size();
     return space.size() >= LEAST_FILE
         && (free >= (before ? KEEPS_UNTIL : MUCH_FREE) || percent >= (before ? 35 : 45));
+  }
+
+  /**
+   * The member that gets the request. A defragmentation is sent to the member itself, everything
+   * else to a member that participates and will not be removed.
+   */
+  Optional<Finding> executor(Situation seen) {
+    Comparator<Finding> leaderFirst =
+        Comparator.comparing((Finding f) -> !seen.leader().equals(Optional.of(f)))
+            .thenComparing(Finding::title);
+    Optional<Finding> executor =
+        switch (type) {
+          case Defragment -> seen.finding(memberId).filter(Finding::good);
+          case MoveLeader -> seen.leader();
+          case DisarmNoSpace, EvictLearner, RemoveOrphan ->
+              seen.findings().stream()
+                  .filter(Situation::participates)
+                  .filter(f -> f.member().id() != memberId)
+                  .min(leaderFirst);
+        };
+    return executor.filter(f -> Etcdctl.of(seen.targets(), f).isPresent());
   }
 }

@@ -2,7 +2,6 @@ package dev.mainstay.operator.etcd.drain;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
-import dev.mainstay.api.v1alpha1.MemberStatus.RaftLag;
 import dev.mainstay.operator.etcd.drain.DrainFacts.MoveError;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Change;
 import dev.mainstay.operator.etcd.drain.DrainPlan.MoveLeader;
@@ -12,6 +11,7 @@ import dev.mainstay.operator.etcd.drain.Timers.Kind;
 import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.report.DrainSafety;
+import dev.mainstay.operator.etcd.safety.Successors;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
@@ -196,8 +196,8 @@ public final class DrainPlanner {
   }
 
   /**
-   * The 30 good seconds need not begin again for the replica that granted the permit. It would have
-   * returned the permit after any fault that lasted longer than one round.
+   * A node is safe after 30 s without a fault. The replica that granted the permit need not wait
+   * for them again: it would have returned the permit after any fault of more than one round.
    */
   private boolean stillSafe(String node) {
     boolean watched = timers.ran(Kind.GRANTED, node) && !facts.paused();
@@ -241,8 +241,7 @@ public final class DrainPlanner {
     Set<String> gone = DrainFacts.gone(facts.before(), facts.nodes());
     List<String> queue = oldestDrainFirst().reversed().stream().map(GuardedNode::name).toList();
     return safety.view().latest().findings().stream()
-        .filter(
-            f -> f.vote() == Finding.Vote.PARTICIPATING && safety.view().lag(f) == RaftLag.Current)
+        .filter(f -> Successors.mayLead(safety.view(), f))
         .filter(f -> !f.title().equals(leaving) && !gone.contains(f.title()))
         .min(
             Comparator.comparingInt((Finding f) -> queue.indexOf(f.title()))

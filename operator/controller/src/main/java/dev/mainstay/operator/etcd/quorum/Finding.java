@@ -4,6 +4,8 @@ import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.MemberStatus.Role;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,5 +61,9 @@ public record Finding(
 
   Finding keepingMessageOf(Finding earlier) {
     return new Finding(member, node, role, health, vote, status, earlier.message);
+  }
+
+  public static String titles(List<Finding> findings) {
+    return findings.stream().map(Finding::title).collect(Collectors.joining(", "));
   }
 }

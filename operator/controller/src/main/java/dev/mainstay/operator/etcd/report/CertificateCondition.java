@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.report;
 
+import static dev.mainstay.operator.etcd.quorum.Finding.titles;
 import static dev.mainstay.operator.etcd.report.MemberConditions.notObserved;
-import static dev.mainstay.operator.etcd.report.MemberConditions.titles;
 
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Rules;

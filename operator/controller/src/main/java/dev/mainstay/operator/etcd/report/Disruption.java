@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Disruption(
     Truth allowed, EtcdReason reason, String message, List<String> nodes, Set<Long> safeMembers) {
+  static final String NO_STATUS =
+      "No voter gave its status, so etcd's alarms are not known. If etcd has users, give the"
+          + " certificate's user the role root, or use etcd 3.6.12 or newer.";
+
   private static final int MAX_MESSAGE = 1024;
 
   Disruption {
@@ -167,7 +171,7 @@ record Disruption(
               .formatted(titles, String.join(", ", rule.leaving()));
       case ADDRESS, ADDRESS_UNKNOWN ->
           "The virtual IPs may need %s: %s.".formatted(titles, addressProblems(rulings));
-      case ALARMS_UNKNOWN -> MemberConditions.NO_STATUS;
+      case ALARMS_UNKNOWN -> NO_STATUS;
       case LINKS_UNKNOWN ->
           "The quorum may need %s, because the links between the other members are not known.%s"
               .formatted(titles, linkProblems(view));
@@ -209,7 +213,7 @@ record Disruption(
   }
 
   private static String members(TopologyView view, Predicate<Finding> wanted) {
-    return MemberConditions.titles(view.latest().findings().stream().filter(wanted).toList());
+    return Finding.titles(view.latest().findings().stream().filter(wanted).toList());
   }
 
   private static String titles(List<Ruling> rulings, String separator) {

@@ -102,6 +102,6 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
         view.latest().findings().stream().filter(f -> !f.good() && !f.member().learner()).toList();
     return down.isEmpty()
         ? " etcd has too few voters on other nodes: add a member."
-        : " Repair these members first: %s.".formatted(MemberConditions.titles(down));
+        : " Repair these members first: %s.".formatted(Finding.titles(down));
   }
 }

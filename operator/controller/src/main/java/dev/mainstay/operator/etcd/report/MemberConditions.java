@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.report;
 
+import static dev.mainstay.operator.etcd.quorum.Finding.titles;
 import static dev.mainstay.operator.status.ConditionType.ALARMS_CLEAR;
 import static dev.mainstay.operator.status.ConditionType.CERTIFICATES_VALID;
 import static dev.mainstay.operator.status.ConditionType.MEMBERSHIP_CONSISTENT;
@@ -30,10 +31,6 @@ import java.util.stream.Collectors;
  * that a message changes only with the state.
  */
 final class MemberConditions {
-  static final String NO_STATUS =
-      "No voter gave its status, so etcd's alarms are not known. If etcd has users, give the"
-          + " certificate's user the role root, or use etcd 3.6.12 or newer.";
-
   private final TopologyView view;
   private final Troubles troubles;
 
@@ -183,7 +180,7 @@ final class MemberConditions {
 
   private Line alarmsClear() {
     if (view.findings().stream().allMatch(f -> f.status() == null)) {
-      return notObserved(NO_STATUS);
+      return notObserved(Disruption.NO_STATUS);
     }
     List<Alarm> alarms = troubles.alarms();
     if (alarms.isEmpty()) {
@@ -231,9 +228,5 @@ final class MemberConditions {
             "The members run different minor versions: finish the upgrade, one member at a time.")
         : new Line(
             Truth.TRUE, EtcdReason.UNIFORM, "The members that answer run one minor version.");
-  }
-
-  static String titles(List<Finding> findings) {
-    return findings.stream().map(Finding::title).collect(Collectors.joining(", "));
   }
 }

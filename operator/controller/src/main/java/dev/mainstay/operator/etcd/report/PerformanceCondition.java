@@ -48,7 +48,7 @@ final class PerformanceCondition {
           Truth.UNKNOWN,
           EtcdReason.METRICS_UNAVAILABLE,
           "%s: no metrics were read twice in a row, so disk and network times are not known; the"
-                  .formatted(MemberConditions.titles(unmeasured))
+                  .formatted(Finding.titles(unmeasured))
               + " leader is stable. A member is measured a minute after its start; k3s and RKE2 serve"
               + " no metrics on the client port. The operator's log has the error.");
     }

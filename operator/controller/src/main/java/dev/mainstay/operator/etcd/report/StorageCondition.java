@@ -84,7 +84,7 @@ final class StorageCondition {
   }
 
   private String titles(Predicate<Storage> limit) {
-    return MemberConditions.titles(over(limit));
+    return Finding.titles(over(limit));
   }
 
   private List<Finding> over(Predicate<Storage> limit) {
