@@ -4,7 +4,13 @@ import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.etcd.backup.io.BackupController;
+import dev.mainstay.operator.etcd.config.MalformedEndpoints;
+import dev.mainstay.operator.etcd.drain.io.DrainGuard;
+import dev.mainstay.operator.etcd.monitor.EtcdSource;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
@@ -55,9 +61,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private final EtcdSource source;
-  private final Backups backups;
+  private final BackupController backups;
   private final DrainGuard drains;
-  private final Repairs repairs;
+  private final RepairController repairs;
   private final RecoveryFileProblems recoveryFiles;
   private final EventRecorder events;
   private final UnknownAnnotations annotations;
@@ -65,9 +71,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
 
   public EtcdTopologyReconciler(
       EtcdSource source,
-      Backups backups,
+      BackupController backups,
       DrainGuard drains,
-      Repairs repairs,
+      RepairController repairs,
       RecoveryFileProblems recoveryFiles,
       EventRecorder events,
       Clock clock) {
@@ -84,7 +90,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public List<EventSource<?, EtcdTopology>> prepareEventSources(
       EventSourceContext<EtcdTopology> context) {
-    return List.of(new Observations(source, drains), new Resync<>(context, RESYNC));
+    return List.of(new ObservationEvents(source, drains), new Resync<>(context, RESYNC));
   }
 
   @Override
@@ -106,7 +112,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
    * @param writer writes the status of the object that it gets; returns false if the topology has
    *     changed since it was read
    */
-  UpdateControl<EtcdTopology> reconcile(EtcdTopology topology, Predicate<EtcdTopology> writer) {
+  public UpdateControl<EtcdTopology> reconcile(
+      EtcdTopology topology, Predicate<EtcdTopology> writer) {
     String name = topology.getMetadata().getName();
     Optional<EtcdObservation> seen = source.latest(name).filter(EtcdObservation::confirmed);
     if (seen.isEmpty() && source.duplicateOf(name).isEmpty() && isRecent(topology)) {

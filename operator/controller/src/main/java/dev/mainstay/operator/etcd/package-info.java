@@ -1,4 +1,4 @@
-/** Watches the etcd clusters of all EtcdTopology resources, and writes status and Events. */
+/** The reconciler of EtcdTopology resources. */
 @NullMarked
 package dev.mainstay.operator.etcd;
 

@@ -1,14 +1,14 @@
 package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
-import dev.mainstay.operator.etcd.Backups;
-import dev.mainstay.operator.etcd.DrainGuard;
-import dev.mainstay.operator.etcd.Drains;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
-import dev.mainstay.operator.etcd.KubeBackupPods;
-import dev.mainstay.operator.etcd.Repairs;
 import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
-import dev.mainstay.operator.etcd.guard.KubeGuardObjects;
+import dev.mainstay.operator.etcd.backup.io.BackupController;
+import dev.mainstay.operator.etcd.backup.io.KubeBackupPods;
+import dev.mainstay.operator.etcd.drain.io.DrainController;
+import dev.mainstay.operator.etcd.drain.io.DrainGuard;
+import dev.mainstay.operator.etcd.drain.io.KubeGuardObjects;
+import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.pool.PoolLoop;
@@ -35,9 +35,9 @@ final class LeaderParts {
             .guard()
             .<DrainGuard>map(
                 on ->
-                    new Drains(
+                    new DrainController(
                         new KubeGuardObjects(client, on),
-                        new Drains.NodeSource(nodes::state, nodes::onChange),
+                        new DrainController.NodeSource(nodes::state, nodes::onChange),
                         probes.etcd,
                         probes.traffic,
                         events,
@@ -66,7 +66,7 @@ final class LeaderParts {
             probes.nanos),
         new EtcdTopologyReconciler(
             probes.etcd,
-            new Backups(
+            new BackupController(
                 settings.backup(),
                 settings.pullSecrets(),
                 new KubeBackupPods(client, settings.namespace()),
@@ -77,7 +77,7 @@ final class LeaderParts {
                 probes.clock,
                 new UnwrittenStatus()),
             drains,
-            new Repairs(settings.maintenance(), probes.etcd, nodes::state),
+            new RepairController(settings.maintenance(), probes.etcd, nodes::state),
             probes.recoveryFiles,
             events,
             probes.clock),

@@ -10,16 +10,16 @@ import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
-import dev.mainstay.operator.etcd.CureNotes;
-import dev.mainstay.operator.etcd.EtcdMemory;
-import dev.mainstay.operator.etcd.EtcdWatch;
-import dev.mainstay.operator.etcd.EtcdWatches;
-import dev.mainstay.operator.etcd.RecoveryFileProblems;
-import dev.mainstay.operator.etcd.RecoveryFileWriter;
-import dev.mainstay.operator.etcd.WatchDependencies;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsPort;
-import dev.mainstay.operator.etcd.journal.RepairJournal;
+import dev.mainstay.operator.etcd.config.MonitorConfig;
+import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
+import dev.mainstay.operator.etcd.monitor.MonitorDependencies;
+import dev.mainstay.operator.etcd.monitor.StateFile;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.PoolDependencies;
@@ -63,7 +63,7 @@ final class Probes implements AutoCloseable {
   private final PeriodicTask certificateReads;
   final MetricsPort etcdMetrics;
   final CureNotes cures;
-  final EtcdWatches etcd;
+  final EtcdMonitors etcd;
   final Supplier<String> recoveryFileProblem;
   final RecoveryFileProblems recoveryFiles;
   final Optional<PoolDependencies> pools;
@@ -118,8 +118,8 @@ final class Probes implements AutoCloseable {
                 IpAddress.parse(address)
                     .flatMap(at -> fetcher.text(at, settings.httpPort(), CureNotes.PATH)));
     etcd =
-        new EtcdWatches(
-            new WatchDependencies(
+        new EtcdMonitors(
+            new MonitorDependencies(
                 watch -> new GrpcEtcdClient(settings.etcdCredentials(watch.secret())),
                 etcdMetrics,
                 apiReachable,
@@ -129,7 +129,7 @@ final class Probes implements AutoCloseable {
                 settings.node(),
                 registry,
                 new FaultTolerance(observer, clock),
-                new EtcdMemory(settings.stateDir(), json, threads),
+                new StateFile(settings.stateDir(), json, threads),
                 recoveryFile,
                 settings.httpPort(),
                 new RepairJournal(registry),
@@ -162,7 +162,7 @@ final class Probes implements AutoCloseable {
   }
 
   private List<String> etcdSecrets() {
-    return targets.etcd().stream().map(EtcdWatch::secret).toList();
+    return targets.etcd().stream().map(MonitorConfig::secret).toList();
   }
 
   /** Several informers call this, and an older permit must not overwrite a newer one. */

@@ -2,8 +2,8 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
-import dev.mainstay.operator.etcd.DrainGuard;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
+import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.PoolLoop;
 import dev.mainstay.operator.status.RootCause;

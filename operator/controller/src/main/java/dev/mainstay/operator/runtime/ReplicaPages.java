@@ -1,9 +1,9 @@
 package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
-import dev.mainstay.operator.etcd.CureNotes;
-import dev.mainstay.operator.etcd.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.client.MetricsPort;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.restore.RestoreScript;

@@ -5,7 +5,7 @@ import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
-import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.report.PoolPage;
@@ -24,7 +24,7 @@ record ReplicaReports(
     Clock clock,
     EndpointObserver observer,
     Targets targets,
-    EtcdWatches etcd,
+    EtcdMonitors etcd,
     KnownPools pools,
     Function<Instant, CertificateReport> certificates,
     BooleanSupplier apiReachable,

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.client.TlsFiles;
-import dev.mainstay.operator.etcd.guard.GuardSettings;
+import dev.mainstay.operator.etcd.drain.GuardSettings;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.cluster.PoolSettings;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;

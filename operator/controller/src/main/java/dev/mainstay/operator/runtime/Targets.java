@@ -9,7 +9,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
-import dev.mainstay.operator.etcd.EtcdWatch;
+import dev.mainstay.operator.etcd.config.MonitorConfig;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.runtime.AtomicFile;
@@ -55,7 +55,7 @@ final class Targets {
 
   record Saved(
       List<EndpointTargets> endpoints,
-      List<EtcdWatch> etcd,
+      List<MonitorConfig> etcd,
       StatusToken token,
       Map<String, List<Failover>> histories,
       Map<String, List<IpAddress>> internalIps) {
@@ -104,7 +104,7 @@ final class Targets {
   }
 
   /** The etcd clusters to watch, beginning with the oldest resource. */
-  List<EtcdWatch> etcd() {
+  List<MonitorConfig> etcd() {
     return now.etcd();
   }
 
@@ -128,7 +128,7 @@ final class Targets {
     List<Node> nodes = inventory.nodes().all();
     List<EtcdTopology> topologies =
         inventory.topologies().stream()
-            .filter(EtcdWatch::isNeeded)
+            .filter(MonitorConfig::isNeeded)
             .sorted(
                 Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
                     .thenComparing(t -> t.getMetadata().getName()))
@@ -141,7 +141,7 @@ final class Targets {
     Saved next =
         new Saved(
             endpoints,
-            topologies.stream().map(t -> EtcdWatch.of(t, nodes)).toList(),
+            topologies.stream().map(t -> MonitorConfig.of(t, nodes)).toList(),
             // If the Secret was deleted, the leader creates a new one within a minute. Until then
             // the nodes accept the old token.
             inventory.token().orElse(now.token()),
@@ -152,7 +152,8 @@ final class Targets {
                     node -> endpoints.stream().anyMatch(e -> e.nodes().containsKey(node.name())))
                 .collect(Collectors.toMap(Node::name, Node::internalIps)));
     now = next;
-    List<EtcdWatch> few = topologies.stream().map(t -> EtcdWatch.withoutWorkers(t, nodes)).toList();
+    List<MonitorConfig> few =
+        topologies.stream().map(t -> MonitorConfig.withoutWorkers(t, nodes)).toList();
     var kept = new Saved(next.endpoints(), few, next.token(), next.histories(), next.internalIps());
     if (!kept.equals(onDisk)) {
       onDisk = kept;

@@ -22,7 +22,7 @@ import java.time.Instant;
     packages = "dev.mainstay.operator",
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-  /** Packages that decide or write text, and talk to nobody. Each comes with its subpackages. */
+  /** Packages that decide or write text, and talk to nobody. */
   private static final String[] PURE = {
     "..operator.status..",
     "..operator.vrrp..",
@@ -37,11 +37,12 @@ class ArchitectureTest {
     "..operator.etcd.quorum..",
     "..operator.etcd.safety..",
     "..operator.etcd.report..",
-    "..operator.etcd.actions..",
-    "..operator.etcd.backup..",
-    "..operator.etcd.cure..",
-    "..operator.etcd.drain..",
-    "..operator.etcd.recovery..",
+    "..operator.etcd.step",
+    "..operator.etcd.backup",
+    "..operator.etcd.drain",
+    "..operator.etcd.repair",
+    "..operator.etcd.repair.nospace",
+    "..operator.etcd.recovery",
     "..operator.pool.plan..",
     "..operator.pool.assign..",
     "..operator.pool.dataplane..",

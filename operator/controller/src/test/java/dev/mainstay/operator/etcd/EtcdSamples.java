@@ -5,12 +5,18 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
-import dev.mainstay.operator.etcd.journal.RepairJournal;
+import dev.mainstay.operator.etcd.config.MonitorConfig;
+import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
+import dev.mainstay.operator.etcd.monitor.MonitorDependencies;
+import dev.mainstay.operator.etcd.monitor.StateFile;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Round;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.Layout;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,7 +32,7 @@ import java.util.function.Function;
 
 /** Objects of the package etcd, with the usual values for all that a test does not name. */
 public final class EtcdSamples {
-  static final ObjectMapper JSON = new ObjectMapper().registerModule(new JavaTimeModule());
+  public static final ObjectMapper JSON = new ObjectMapper().registerModule(new JavaTimeModule());
 
   private EtcdSamples() {}
 
@@ -91,8 +97,8 @@ public final class EtcdSamples {
   }
 
   /** Probes an external etcd each second, and expects no fault tolerance of it. */
-  public static EtcdWatch watch(String name, List<URI> endpoints, String secret) {
-    return new EtcdWatch(
+  public static MonitorConfig watch(String name, List<URI> endpoints, String secret) {
+    return new MonitorConfig(
         targets(name, 2379, List.of(), 0, endpoints, 0),
         secret,
         1,
@@ -109,10 +115,10 @@ public final class EtcdSamples {
    * Those of a replica on cp-1, which reaches an API server and writes no files but those of a
    * cure.
    */
-  public static EtcdWatches watches(
-      Function<EtcdWatch, EtcdClient> clients, MeterRegistry registry, Path folder) {
-    return new EtcdWatches(
-        new WatchDependencies(
+  public static EtcdMonitors watches(
+      Function<MonitorConfig, EtcdClient> clients, MeterRegistry registry, Path folder) {
+    return new EtcdMonitors(
+        new MonitorDependencies(
             clients,
             MetricsDetour.NONE,
             () -> true,
@@ -122,7 +128,7 @@ public final class EtcdSamples {
             "cp-1",
             registry,
             AddressSurvival.NO_ADDRESS,
-            new EtcdMemory(folder, JSON, save -> {}),
+            new StateFile(folder, JSON, save -> {}),
             new RecoveryFileWriter(folder, save -> {}),
             9430,
             new RepairJournal(registry),

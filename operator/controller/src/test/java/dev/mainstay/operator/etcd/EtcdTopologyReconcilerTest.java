@@ -13,12 +13,17 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec.Topology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.operator.etcd.backup.FakeBackupPods;
 import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
+import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import dev.mainstay.operator.etcd.quorum.Pages;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
+import dev.mainstay.operator.etcd.repair.RepairedCluster;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
@@ -372,7 +377,7 @@ class EtcdTopologyReconcilerTest {
       this.reconciler =
           new EtcdTopologyReconciler(
               prober,
-              new Backups(
+              new BackupController(
                   null,
                   List.of(),
                   new FakeBackupPods(prober.time),

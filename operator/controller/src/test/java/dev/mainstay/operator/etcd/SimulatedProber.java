@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.etcd.monitor.EtcdSource;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.report.StatusFactory;

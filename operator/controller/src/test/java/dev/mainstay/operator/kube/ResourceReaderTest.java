@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
-import dev.mainstay.operator.etcd.EtcdWatch;
+import dev.mainstay.operator.etcd.config.MonitorConfig;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
@@ -55,13 +55,14 @@ class ResourceReaderTest {
     var topology =
         read(EtcdTopology.class, "spec", "actions: {mode: Repair}, disruption: {guard: later}");
 
-    EtcdWatch watch = EtcdWatch.of(topology, List.of());
+    MonitorConfig watch = MonitorConfig.of(topology, List.of());
 
     assertThat(watch.paused()).isTrue();
     assertThat(watch.repairs()).isNull();
     assertThat(watch.guard()).isNotNull();
-    assertThat(EtcdWatch.isNeeded(topology)).isTrue();
-    assertThat(EtcdWatch.isNeeded(read(EtcdTopology.class, "spec", "topology: Hosted"))).isFalse();
+    assertThat(MonitorConfig.isNeeded(topology)).isTrue();
+    assertThat(MonitorConfig.isNeeded(read(EtcdTopology.class, "spec", "topology: Hosted")))
+        .isFalse();
   }
 
   @ParameterizedTest

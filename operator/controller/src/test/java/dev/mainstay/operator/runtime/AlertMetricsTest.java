@@ -14,15 +14,15 @@ import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.EtcdSamples;
-import dev.mainstay.operator.etcd.EtcdWatches;
+import dev.mainstay.operator.etcd.backup.BackupMetrics;
 import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
 import dev.mainstay.operator.etcd.client.TestTls;
-import dev.mainstay.operator.etcd.guard.GuardSamples;
-import dev.mainstay.operator.etcd.report.BackupMetrics;
-import dev.mainstay.operator.etcd.report.GuardMetrics;
+import dev.mainstay.operator.etcd.drain.GuardMetrics;
+import dev.mainstay.operator.etcd.drain.io.GuardSamples;
+import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
 import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.testing.ReleasedMetrics;
@@ -238,7 +238,7 @@ class AlertMetricsTest {
     }
   }
 
-  private EtcdWatches watches() throws IOException {
+  private EtcdMonitors watches() throws IOException {
     var files = TestTls.place(folder, "ca", "client-ec", "client-ec");
     return EtcdSamples.watches(watch -> new GrpcEtcdClient(files), registry, folder);
   }

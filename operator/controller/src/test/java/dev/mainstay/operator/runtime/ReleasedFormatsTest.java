@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
-import dev.mainstay.operator.etcd.CureNotes;
-import dev.mainstay.operator.etcd.EtcdMemory;
+import dev.mainstay.operator.etcd.monitor.StateFile;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
@@ -43,7 +43,7 @@ class ReleasedFormatsTest {
         new Sample("objects/status-with-repairs.json", "", EtcdTopologyStatus.class),
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
         new Sample("replica/targets.json", "", Targets.Saved.class),
-        new Sample("replica/etcd.json", "/main", EtcdMemory.Kept.class),
+        new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
         new Sample("replica/cures.json", "", CureNotes.Page.class),
         new Sample("pool/leases.json", "", Ledger.class));
   }

@@ -1,7 +1,6 @@
 package dev.mainstay.operator.etcd.drain;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.guard.Role;
 import java.util.List;
 import java.util.Map;
 

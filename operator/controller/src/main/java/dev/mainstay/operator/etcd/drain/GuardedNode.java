@@ -1,8 +1,6 @@
 package dev.mainstay.operator.etcd.drain;
 
-import dev.mainstay.operator.etcd.guard.NodeGuard;
-import dev.mainstay.operator.etcd.guard.NodeGuard.PodState;
-import dev.mainstay.operator.etcd.guard.Role;
+import dev.mainstay.operator.etcd.drain.NodeGuard.PodState;
 import dev.mainstay.operator.kube.NodeState;
 import org.jspecify.annotations.Nullable;
 

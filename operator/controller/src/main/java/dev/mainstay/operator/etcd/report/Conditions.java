@@ -14,6 +14,7 @@ import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
 import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;

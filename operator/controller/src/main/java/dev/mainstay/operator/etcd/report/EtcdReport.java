@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
-import dev.mainstay.operator.etcd.actions.SpacePlan;
+import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import org.jspecify.annotations.Nullable;
 
 /**

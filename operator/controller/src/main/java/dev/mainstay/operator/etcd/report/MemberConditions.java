@@ -19,6 +19,7 @@ import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.Troubles;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
+import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;

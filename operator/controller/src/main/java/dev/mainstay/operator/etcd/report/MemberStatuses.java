@@ -14,6 +14,7 @@ import dev.mainstay.operator.etcd.quorum.Finding.Vote;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
-import dev.mainstay.operator.etcd.actions.SpacePlan;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import dev.mainstay.operator.status.EtcdReason;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -15,6 +15,8 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Finding.Vote;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.safety.Disruption;
+import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;

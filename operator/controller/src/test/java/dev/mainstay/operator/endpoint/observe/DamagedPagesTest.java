@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

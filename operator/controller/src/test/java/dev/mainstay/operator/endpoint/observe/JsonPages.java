@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.mainstay.operator.etcd.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.protocol.report.NodeReportReader;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.guard.Role;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.kube.NodeState;

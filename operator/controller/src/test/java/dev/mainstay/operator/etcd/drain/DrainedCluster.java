@@ -5,17 +5,16 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
-import dev.mainstay.operator.etcd.Drains;
-import dev.mainstay.operator.etcd.GuardedEtcd;
 import dev.mainstay.operator.etcd.SimulatedProber;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
-import dev.mainstay.operator.etcd.guard.FakeGuardObjects;
-import dev.mainstay.operator.etcd.guard.Role;
+import dev.mainstay.operator.etcd.drain.io.DrainClient;
+import dev.mainstay.operator.etcd.drain.io.DrainController;
+import dev.mainstay.operator.etcd.drain.io.FakeGuardObjects;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
-import dev.mainstay.operator.etcd.report.Disruptions;
 import dev.mainstay.operator.etcd.report.StatusFactory;
+import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.NodeTraffic;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The guard with a simulated etcd, Nodes and kubectl. The nodes are cp-1, cp-2 and so on, and cp-1
  * leads. It cannot show how Kubernetes treats a budget.
  */
-final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
+final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
   final SimulatedEtcd sim;
   final SimulatedProber prober;
   final FakeGuardObjects objects = new FakeGuardObjects();
@@ -57,7 +56,7 @@ final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
   boolean paused;
   boolean nodesUnreadable;
   boolean diesAfterWrite;
-  Drains operator;
+  DrainController operator;
   private @Nullable EtcdTopologyStatus stored;
 
   DrainedCluster(int members) {
@@ -73,10 +72,10 @@ final class DrainedCluster implements GuardedEtcd, NodeTraffic, EventRecorder {
     return new DrainedCluster(members).pass(40);
   }
 
-  Drains newOperator() {
-    return new Drains(
+  DrainController newOperator() {
+    return new DrainController(
         objects,
-        new Drains.NodeSource(this::read, _ -> {}),
+        new DrainController.NodeSource(this::read, _ -> {}),
         this,
         this,
         this,

@@ -2,8 +2,7 @@ package dev.mainstay.operator.etcd.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.DrainGuard;
-import dev.mainstay.operator.etcd.guard.Role;
+import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.etcd.EtcdSamples;
-import dev.mainstay.operator.etcd.actions.SimulatedRounds;
-import dev.mainstay.operator.etcd.actions.SimulatedRounds.Fate;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.observe.MetricsReader.Target;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Rules;
+import dev.mainstay.operator.etcd.repair.SimulatedRounds;
+import dev.mainstay.operator.etcd.repair.SimulatedRounds.Fate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

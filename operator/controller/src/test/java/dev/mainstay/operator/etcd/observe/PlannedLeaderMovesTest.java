@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.guard.GuardSamples;
+import dev.mainstay.operator.etcd.drain.io.GuardSamples;
 import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
-import dev.mainstay.operator.etcd.actions.SimulatedRounds;
-import dev.mainstay.operator.etcd.actions.SpacePlan.Step;
-import dev.mainstay.operator.etcd.actions.SpacePlanner;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.repair.SimulatedRounds;
+import dev.mainstay.operator.etcd.repair.nospace.SpacePlan.Step;
+import dev.mainstay.operator.etcd.repair.nospace.SpacePlanner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;

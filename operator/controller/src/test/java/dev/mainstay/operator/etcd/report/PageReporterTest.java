@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.SimulatedProber;
-import dev.mainstay.operator.etcd.actions.SimulatedRounds;
-import dev.mainstay.operator.etcd.actions.SpacePlanner;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Pages;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.etcd.repair.SimulatedRounds;
+import dev.mainstay.operator.etcd.repair.nospace.SpacePlanner;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.mainstay.operator.etcd.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.actions.SimulatedRounds;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.repair.SimulatedRounds;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Line;
 import org.junit.jupiter.api.Test;

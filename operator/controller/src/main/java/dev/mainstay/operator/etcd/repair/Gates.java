@@ -1,0 +1,297 @@
+package dev.mainstay.operator.etcd.repair;
+
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.PlannedAction.Blocker;
+import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
+import dev.mainstay.operator.etcd.client.MemberStatus;
+import dev.mainstay.operator.etcd.client.MemberStatus.Space;
+import dev.mainstay.operator.etcd.quorum.Alarm;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Quorum;
+import dev.mainstay.operator.etcd.quorum.Storage;
+import dev.mainstay.operator.etcd.safety.Defragmentation;
+import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.etcd.safety.Liveness;
+import dev.mainstay.operator.etcd.safety.Successors;
+import dev.mainstay.operator.status.Layout;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether an action may be taken now. All gates of the action are checked, each on its own.
+ * Anything that is not known counts as an objection.
+ */
+final class Gates {
+  private static final Duration SETTLED = Duration.ofMinutes(5);
+  private static final Duration JOINING = Duration.ofMinutes(10);
+  private static final Duration LEADERSHIP = Duration.ofMinutes(10);
+  private static final String SEE_PAGE = " The status page has all steps.";
+
+  private static final List<Gate> ALL =
+      List.of(
+          Gate.NotPaused,
+          Gate.ObservationFresh,
+          Gate.QuorumProven,
+          Gate.OneCluster,
+          Gate.ViewsAgree,
+          Gate.GraceOver,
+          Gate.AskableMember);
+  private static final Map<ActionType, List<Gate>> OWN =
+      Map.of(
+          ActionType.DisarmNoSpace,
+          List.of(Gate.NoCorruption, Gate.SpaceFreed),
+          ActionType.EvictLearner,
+          List.of(Gate.MembershipSettled, Gate.NoNodeJoining, Gate.NoOtherLearner),
+          ActionType.RemoveOrphan,
+          List.of(
+              Gate.MembershipSettled,
+              Gate.NodesKnown,
+              Gate.NoNodeJoining,
+              Gate.NoOtherLearner,
+              Gate.ToleranceKept),
+          ActionType.MoveLeader,
+          List.of(Gate.LeaderSettled, Gate.SuccessorReady),
+          ActionType.Defragment,
+          List.of(Gate.ToleranceKept, Gate.LeaderLast, Gate.NoBackupRunning));
+
+  private static final Set<Gate> OF_REPAIRS =
+      Set.of(
+          Gate.NotPaused,
+          Gate.ObservationFresh,
+          Gate.QuorumProven,
+          Gate.OneCluster,
+          Gate.ViewsAgree,
+          Gate.NodesKnown,
+          Gate.ToleranceKept);
+
+  private final EtcdFacts seen;
+  private final RepairMemory memory;
+  private final Proposal remedy;
+
+  private Gates(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+    this.seen = seen;
+    this.memory = memory;
+    this.remedy = remedy;
+  }
+
+  /**
+   * Returns all objections, in the order of the gates. The action may be taken if there are none.
+   */
+  static List<Blocker> objections(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+    var gates = new Gates(seen, memory, remedy);
+    List<Gate> asked = new ArrayList<>(ALL);
+    asked.addAll(OWN.getOrDefault(remedy.type(), List.of()));
+    List<Blocker> found = new ArrayList<>();
+    for (Gate gate : asked) {
+      String objection = gates.objection(gate);
+      if (objection != null) {
+        found.add(new Blocker(gate, objection));
+      }
+    }
+    return found;
+  }
+
+  /** The first objection to a repair. Gates about waiting and printed commands do not apply. */
+  static Optional<String> againstRepair(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+    return objections(seen, memory, remedy).stream()
+        .filter(b -> OF_REPAIRS.contains(b.gate()))
+        .map(Blocker::message)
+        .findFirst();
+  }
+
+  /** How long an action must have been useful before it may be taken. */
+  static Duration grace(ActionType type) {
+    return switch (type) {
+      case DisarmNoSpace -> Duration.ofMinutes(1);
+      case EvictLearner, Defragment -> Duration.ofMinutes(10);
+      case RemoveOrphan -> Duration.ofMinutes(15);
+      case MoveLeader -> Duration.ZERO;
+    };
+  }
+
+  /**
+   * The member that should become leader; empty if no member is suitable. Equal input gives the
+   * same member.
+   */
+  static Optional<Finding> successor(EtcdFacts seen, RepairMemory memory) {
+    return successors(seen, memory)
+        .filter(
+            f -> !memory.since().containsKey(new Proposal(ActionType.Defragment, f.member().id())))
+        .findFirst();
+  }
+
+  /** The voters that keep up and are not cordoned, by name. */
+  static Stream<Finding> successors(EtcdFacts seen, RepairMemory memory) {
+    MemberStatus leader = seen.leader().flatMap(l -> memory.status(l.member().id())).orElse(null);
+    if (leader == null) {
+      return Stream.empty();
+    }
+    Predicate<MemberStatus> keepsUp = status -> Successors.keepsUpNow(leader, status);
+    return seen.findings().stream()
+        .filter(f -> Successors.mayLead(seen.view(), f))
+        .filter(f -> !seen.isCordoned(f) && f.member().id() != leader.memberId())
+        .filter(f -> memory.status(f.member().id()).filter(keepsUp).isPresent())
+        .sorted(Comparator.comparing(Finding::title));
+  }
+
+  private @Nullable String objection(Gate gate) {
+    return switch (gate) {
+      case NotPaused -> when(seen.paused(), "spec.paused is true.");
+      case ObservationFresh ->
+          when(
+              Duration.between(seen.seen().time(), seen.now()).compareTo(seen.fresh()) > 0,
+              "the last round of probes is older than %d s.".formatted(seen.fresh().toSeconds()));
+      case QuorumProven ->
+          when(
+              seen.view().quorum().filter(q -> q.margin() >= 0).isEmpty()
+                  || !seen.view().latest().quorate(),
+              "fewer members than a quorum answered a linearizable read from here.");
+      case OneCluster ->
+          when(
+              seen.view().latest().clusterIds().size() > 1,
+              "members of different clusters answer.");
+      case ViewsAgree ->
+          when(
+              seen.view().latest().membership().differing(),
+              "members answer with different member lists.");
+      case MembershipSettled ->
+          when(
+              !lasted(memory.votingSince(), SETTLED),
+              "the member list changed, or the operator started, less than 5 minutes ago.");
+      case NodesKnown ->
+          when(
+              !seen.targets().apiReachable() || seen.targets().nodes().isEmpty(),
+              "the nodes cannot be listed now.");
+      case NoNodeJoining ->
+          when(
+              seen.targets().stacked()
+                  && !memory.nodesSince().values().stream().allMatch(t -> lasted(t, JOINING)),
+              "a control-plane node appeared, or the operator started, less than 10 minutes ago:"
+                  + " it may be joining.");
+      case NoOtherLearner ->
+          when(
+              seen.findings().stream()
+                  .anyMatch(f -> f.member().learner() && f.member().id() != remedy.memberId()),
+              "another learner is being added.");
+      case GraceOver -> graceOver();
+      case ToleranceKept -> tolerance();
+      case LeaderSettled ->
+          when(
+              !lasted(leaderSince(), LEADERSHIP),
+              "the leader changed, or the operator started, less than 10 minutes ago.");
+      case LeaderLast -> leaderLast();
+      case SuccessorReady ->
+          when(
+              successor(seen, memory).isEmpty(),
+              "no other voter takes part, keeps up, is defragmented and on a node that is not"
+                  + " cordoned.");
+      case NoCorruption ->
+          when(
+              seen.view().latest().alarmed(Alarm.Kind.CORRUPT),
+              "the alarm CORRUPT is active, and disarming would clear it too.");
+      case SpaceFreed -> spaceFreed();
+      case AskableMember -> unsafeVersion().orElse(noExecutor());
+      case NoBackupRunning ->
+          when(
+              seen.backupRuns(),
+              "a backup is being taken, and the member would answer nobody until that ends.");
+      case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
+    };
+  }
+
+  /** This has no gate of its own, because an older CRD or operator would refuse the new name. */
+  private Optional<String> unsafeVersion() {
+    return remedy.type() == ActionType.Defragment
+        ? Defragmentation.warning(seen.findings())
+        : Optional.empty();
+  }
+
+  private @Nullable String noExecutor() {
+    return seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
+        ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
+        : when(remedy.executor(seen).isEmpty(), "no member that takes part can be asked to do it.");
+  }
+
+  /** The reason for a removal is that the member is dead, so that must be proven, and last. */
+  private @Nullable String graceOver() {
+    Duration grace = grace(remedy.type());
+    if (remedy.removesMember()) {
+      Liveness life = Liveness.of(seen, seen.finding(remedy.memberId()).orElseThrow());
+      if (life != Liveness.DEAD) {
+        return "it is not proven dead: " + life.evidence() + ".";
+      }
+      Instant alive = memory.aliveAt().get(remedy.memberId());
+      if (alive != null && !lasted(alive, grace)) {
+        return "its last sign of life was less than " + grace.toMinutes() + " minutes ago.";
+      }
+    }
+    return when(
+        !lasted(memory.since().get(remedy), grace),
+        "its reason must last for " + grace.toMinutes() + " min.");
+  }
+
+  private @Nullable String tolerance() {
+    Optional<Quorum> quorum = seen.view().quorum();
+    if (quorum.isEmpty()) {
+      return "the voters are not known.";
+    }
+    if (remedy.type() == ActionType.Defragment) {
+      // During a defragmentation the member answers no requests, as if it had failed.
+      return when(
+          quorum.get().margin() < 1, "no voter may be missing meanwhile: the tolerance is 0.");
+    }
+    // An orphan counts as out, because it does not answer and its node is gone.
+    return when(
+        quorum.get().voters() < 2 || quorum.get().afterRemove(false).margin() < 0,
+        "the voters that are left would have no quorum.");
+  }
+
+  private @Nullable String leaderLast() {
+    boolean leader = seen.leader().filter(l -> l.member().id() == remedy.memberId()).isPresent();
+    return when(
+        leader && seen.findings().size() > 1,
+        "it is the leader, which would stop every write: defragment the others, then move the"
+            + " leadership.");
+  }
+
+  private @Nullable String spaceFreed() {
+    for (Finding finding : seen.findings()) {
+      Space space =
+          seen.view().storage(finding).map(s -> Storage.orDefault(s.space())).orElse(Space.UNKNOWN);
+      if (space.quota() == 0) {
+        return finding.title() + " does not answer, or tells no quota." + SEE_PAGE;
+      }
+      if (Storage.quotaPercent(space) >= Storage.FULL_PERCENT) {
+        return Defragmentation.warning(seen.findings())
+            .map(warning -> "a file is near its quota, and " + warning)
+            .orElse(
+                "%s uses %d %% of its quota or more: compact, then defragment it."
+                        .formatted(finding.title(), Storage.FULL_PERCENT)
+                    + SEE_PAGE);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Instant leaderSince() {
+    var leader = seen.view().leader();
+    return leader == null ? null : leader.since();
+  }
+
+  private boolean lasted(@Nullable Instant since, Duration time) {
+    return since != null && Duration.between(since, seen.now()).compareTo(time) >= 0;
+  }
+
+  private static @Nullable String when(boolean closed, String message) {
+    return closed ? message : null;
+  }
+}

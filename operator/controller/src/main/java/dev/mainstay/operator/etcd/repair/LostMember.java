@@ -1,0 +1,113 @@
+package dev.mainstay.operator.etcd.repair;
+
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Layout;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A voter that takes no part and whose Node is gone. A new Node of that name does not change this.
+ */
+record LostMember(RepairFacts facts, Finding member) {
+  static List<LostMember> all(RepairFacts facts) {
+    EtcdFacts seen = facts.seen();
+    return seen.view().latest().findings().stream()
+        .filter(f -> seen.targets().stacked() && !f.member().learner() && !f.good())
+        .filter(f -> seen.finding(f.member().id()).filter(Finding::good).isEmpty())
+        .map(f -> new LostMember(facts, f))
+        .filter(LostMember::nodeGone)
+        .toList();
+  }
+
+  /** The resource's own text serves a replica that started after the new Node appeared. */
+  private boolean nodeGone() {
+    return consented()
+        || facts.memory().absences().of(member).nodeLost()
+        || facts.noted().test(subject());
+  }
+
+  private boolean consented() {
+    return facts
+        .recordedNode(member)
+        .filter(n -> !facts.nodeUids().getOrDefault(n.node(), n.nodeUID()).equals(n.nodeUID()))
+        .isPresent();
+  }
+
+  Proposal remedy() {
+    return new Proposal(ActionType.RemoveOrphan, member.member().id());
+  }
+
+  /** Whether the operator removes it, as soon as there is no {@link #obstacle}. */
+  boolean automatic() {
+    return facts.allowed() && consented() && !Attempts.givenUp(facts, remedy());
+  }
+
+  /** Why nobody should remove it now. */
+  Optional<String> obstacle() {
+    return Gates.againstRepair(facts.seen(), facts.memory(), remedy())
+        .or(facts::obstacle)
+        .or(() -> facts.memory().absences().doubt(facts.seen(), member));
+  }
+
+  /** An early join may leave no trace here: its etcd crashes before it sends anything. */
+  String task() {
+    return "Removal of member %s, whose Node was deleted. A machine that tried to join before the removal needs kubeadm reset and a new join."
+        .formatted(name());
+  }
+
+  ReadyNote note() {
+    // The last round of probes may be older than the deletion.
+    String earlyJoin =
+        member.node() == null || RepairFacts.DELETED.equals(facts.nodeUids().get(member.node()))
+            ? "If a join was tried already, run kubeadm reset on that machine, wait for the removal, and join again."
+            : "The new Node %s has its name or address, and can make it look alive. If that is a new machine, run kubeadm reset there, delete that Node, wait for the removal, and join again."
+                .formatted(member.node());
+    boolean kubeadm = facts.seen().targets().layout() == Layout.KUBEADM;
+    return new ReadyNote(
+        EtcdReason.MEMBER_BLOCKS_JOIN,
+        subject(),
+        removal() + (kubeadm ? " " + earlyJoin : "") + " See docs/replace-node.md.");
+  }
+
+  private String removal() {
+    Optional<String> obstacle = obstacle().map(why -> ", but not yet: " + why);
+    if (automatic()) {
+      return "Mainstay will remove it" + obstacle.orElse(".");
+    }
+    String command =
+        Recommender.command(facts.seen(), facts.memory(), remedy())
+            .map(text -> " with `" + text + "`.")
+            .orElse(" with your distribution's tools.");
+    return whyByHand()
+        + obstacle
+            .map(why -> "The command to remove it will appear here" + why)
+            .orElse("Remove it" + command);
+  }
+
+  private String whyByHand() {
+    if (!facts.allowed()) {
+      return "";
+    }
+    return consented()
+        ? "Mainstay's attempts have failed; see status.repairs.actions. "
+        : "Mainstay removes only a kubeadm member whose Node it saw, and then saw deleted, in the mode Repair. ";
+  }
+
+  private String subject() {
+    return "Member %s has lost its Node, and will block the join of a control-plane node."
+        .formatted(name());
+  }
+
+  private String name() {
+    String id = Member.hex(member.member().id());
+    return member.member().name().isEmpty()
+        ? id
+        : "%s (%s)".formatted(Excerpt.cut(member.member().name(), 253), id);
+  }
+}

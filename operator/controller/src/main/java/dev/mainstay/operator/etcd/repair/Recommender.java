@@ -1,0 +1,134 @@
+package dev.mainstay.operator.etcd.repair;
+
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.PlannedAction;
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.PlannedAction.Blocker;
+import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
+import dev.mainstay.api.v1alpha1.RepairStatus;
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.MemberStatus;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Storage;
+import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Timestamps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which actions to recommend. At most one of them comes with a command. */
+public final class Recommender {
+  private static final long MIB_PER_MINUTE = 512;
+
+  private Recommender() {}
+
+  /**
+   * Returns the actions that would help, the most urgent first. The first one without objections
+   * has a command, and the others have their objections. {@code memory} must already include the
+   * round of {@code seen}. Pure.
+   */
+  public static List<PlannedAction> plan(EtcdFacts seen, RepairMemory memory) {
+    List<PlannedAction> planned = new ArrayList<>();
+    @Nullable Proposal open = null;
+    for (Proposal remedy : Proposal.all(seen, memory)) {
+      List<Blocker> objections = new ArrayList<>(Gates.objections(seen, memory, remedy));
+      if (open != null) {
+        objections.add(new Blocker(Gate.OneAtATime, open.type() + " comes first."));
+      } else if (objections.isEmpty()) {
+        open = remedy;
+      }
+      planned.add(action(seen, memory, remedy, objections));
+    }
+    return planned;
+  }
+
+  /** Leaves out the removals that the operator takes care of, because they have other gates. */
+  public static EtcdTopologyStatus withoutOwnRemovals(EtcdTopologyStatus status) {
+    RepairStatus repairs = status.repairs();
+    List<PlannedAction> planned = status.plannedActions();
+    if (repairs == null || planned == null) {
+      return status;
+    }
+    Predicate<PlannedAction> own =
+        action ->
+            action.type() == ActionType.RemoveOrphan
+                && repairs.nodes().stream().anyMatch(n -> n.memberId().equals(action.memberId()));
+    return status.withAdvice(planned.stream().filter(own.negate()).toList(), status.recoveryPlan());
+  }
+
+  private static PlannedAction action(
+      EtcdFacts seen, RepairMemory memory, Proposal remedy, List<Blocker> objections) {
+    Instant since = memory.since().getOrDefault(remedy, seen.now());
+    boolean free = objections.isEmpty();
+    return new PlannedAction(
+        remedy.type(),
+        remedy.memberId() == 0 ? null : Member.hex(remedy.memberId()),
+        seen.finding(remedy.memberId()).map(Finding::title).orElse(null),
+        why(seen, remedy) + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
+        Timestamps.format(since),
+        free ? command(seen, memory, remedy).orElse(null) : null,
+        free ? null : objections);
+  }
+
+  /**
+   * Empty if no member can get the request. All text that comes from etcd is quoted for the shell.
+   */
+  static Optional<String> command(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+    return remedy
+        .executor(seen)
+        .flatMap(f -> Etcdctl.of(seen.targets(), f))
+        .flatMap(etcdctl -> arguments(seen, memory, remedy).map(a -> etcdctl + " " + a));
+  }
+
+  private static Optional<String> arguments(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+    return switch (remedy.type()) {
+      case DisarmNoSpace -> Optional.of("alarm disarm");
+      case EvictLearner, RemoveOrphan ->
+          Optional.of("member remove " + Member.hex(remedy.memberId()));
+      case MoveLeader ->
+          Gates.successor(seen, memory).map(f -> "move-leader " + Member.hex(f.member().id()));
+      case Defragment -> Optional.of("defrag --command-timeout=" + minutes(memory, remedy) + "m");
+    };
+  }
+
+  /**
+   * A large file takes minutes. By default etcdctl gives up after 5 s, while the member goes on.
+   */
+  private static long minutes(RepairMemory memory, Proposal remedy) {
+    long size =
+        memory.status(remedy.memberId()).map(MemberStatus::space).map(s -> s.size()).orElse(0L);
+    return 1 + (size >> 20) / MIB_PER_MINUTE;
+  }
+
+  private static boolean quotaAssumed(EtcdFacts seen) {
+    return seen.findings().stream()
+        .flatMap(f -> seen.view().storage(f).stream())
+        .anyMatch(Storage::quotaUnknown);
+  }
+
+  private static String why(EtcdFacts seen, Proposal remedy) {
+    ActionType type = remedy.type();
+    return switch (type) {
+      case DisarmNoSpace ->
+          "The alarm NOSPACE stays, and etcd refuses every write, until it is disarmed."
+              + (quotaAssumed(seen) ? " " + Storage.ASSUMPTION : "");
+      case EvictLearner ->
+          "The learner makes no progress, and etcd admits no further one beside it.";
+      case RemoveOrphan ->
+          "No node runs this voter, and it does not answer; it counts in the quorum until it is removed.";
+      case MoveLeader ->
+          seen.finding(remedy.memberId()).filter(seen::isCordoned).isPresent()
+              ? "Its node is cordoned: a leader that is moved leaves no gap, one that is stopped"
+                  + " does."
+              : "Of all members only the leader is left to be defragmented, which would stop every"
+                  + " write.";
+      case Defragment ->
+          "At least 45 % or 200 MiB of its database file is free space that counts against the"
+              + " quota.";
+    };
+  }
+}

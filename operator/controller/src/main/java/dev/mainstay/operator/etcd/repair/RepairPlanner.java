@@ -1,0 +1,152 @@
+package dev.mainstay.operator.etcd.repair;
+
+import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.GuardStatus.LeaderMove;
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.RepairStatus;
+import dev.mainstay.api.v1alpha1.RepairStatus.MemberNode;
+import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
+import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.quorum.Assessment;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.repair.RepairPlan.Call;
+import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.status.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the operator removes a dead member, or moves the leadership off a cordoned node. A
+ * repair is in the status before its request is sent, so the operator may die at any time. Pure.
+ */
+public final class RepairPlanner {
+  private static final Duration BETWEEN_MOVES = Duration.ofMinutes(1);
+
+  /** A drain cordons first. By then the guard has seen the drain, and moves the leader itself. */
+  private static final Duration DRAIN_SHOWS = Duration.ofSeconds(10);
+
+  private final RepairFacts facts;
+  private final EtcdFacts seen;
+  private final Assessment latest;
+
+  private RepairPlanner(RepairFacts facts) {
+    this.facts = facts;
+    seen = facts.seen();
+    latest = seen.view().latest();
+  }
+
+  public static RepairPlan plan(RepairFacts facts) {
+    return new RepairPlanner(facts).plan();
+  }
+
+  private RepairPlan plan() {
+    List<LostMember> lost = LostMember.all(facts);
+    List<Repair> running =
+        facts.before().actions().stream().filter(r -> r.result() == Result.Running).toList();
+    List<Repair> ended =
+        running.stream().flatMap(r -> Attempts.outcome(facts, r).stream()).toList();
+    Call call =
+        facts.allowed() && running.isEmpty() && Attempts.rested(facts)
+            ? removal(lost).or(this::move).orElse(null)
+            : null;
+    return new RepairPlan(
+        status(ended, call),
+        call,
+        ended,
+        lost.stream().map(LostMember::note).toList(),
+        call != null
+            || !running.isEmpty()
+            || lost.stream().anyMatch(m -> facts.memory().absences().of(m.member()).endsSoon()));
+  }
+
+  private RepairStatus status(List<Repair> ended, @Nullable Call call) {
+    RepairStatus before = facts.before();
+    var status =
+        new RepairStatus(
+            before.actions(),
+            nodes(),
+            call != null && call.repair().type() == ActionType.MoveLeader
+                ? LeaderMove.added(before.leaderMoves(), latest.leaderTerm(), seen.now())
+                : before.leaderMoves());
+    for (Repair repair : ended) {
+      status = status.with(repair);
+    }
+    return call == null ? status : status.with(call.repair());
+  }
+
+  private List<MemberNode> nodes() {
+    if (!facts.allowed()) {
+      return List.of();
+    }
+    return latest.quorate()
+        ? latest.findings().stream().flatMap(f -> node(f).stream()).toList()
+        : facts.before().nodes();
+  }
+
+  /** A new Node becomes that of a member only when the member works there. */
+  private Optional<MemberNode> node(Finding member) {
+    Optional<MemberNode> recorded = facts.recordedNode(member);
+    String node = member.node();
+    if (node == null || (recorded.isPresent() && !member.good())) {
+      return recorded;
+    }
+    return Optional.ofNullable(facts.nodeUids().get(node))
+        .filter(uid -> !uid.equals(RepairFacts.DELETED))
+        .map(uid -> new MemberNode(Member.hex(member.member().id()), node, uid))
+        .or(() -> recorded);
+  }
+
+  private Optional<Call> removal(List<LostMember> lost) {
+    return lost.stream()
+        .filter(m -> m.automatic() && m.obstacle().isEmpty() && Attempts.due(facts, m.remedy()))
+        .findFirst()
+        .map(m -> call(m.remedy(), m.remedy().memberId(), m.task()));
+  }
+
+  private Optional<Call> move() {
+    var remedy = new Proposal(ActionType.MoveLeader, latest.leaderId());
+    Optional<Finding> leader = seen.leader().filter(seen::isCordoned);
+    if (leader.isEmpty()
+        || Gates.againstRepair(seen, facts.memory(), remedy).or(facts::obstacle).isPresent()
+        || !seen.view().links().broken().isEmpty()
+        || leftToGuard(remedy)
+        || facts.leaderMovedWithin(BETWEEN_MOVES)
+        || !Attempts.due(facts, remedy)) {
+      return Optional.empty();
+    }
+    return Gates.successors(seen, facts.memory())
+        .filter(
+            f ->
+                f.node() != null
+                    && !facts.memory().absences().members().containsKey(f.member().id()))
+        .findFirst()
+        .map(
+            next ->
+                call(
+                    remedy,
+                    next.member().id(),
+                    "Move of etcd's leadership from the cordoned node %s to %s."
+                        .formatted(leader.get().title(), next.title())));
+  }
+
+  private boolean leftToGuard(Proposal move) {
+    GuardStatus guard = facts.guard();
+    Instant cordoned = facts.memory().since().getOrDefault(move, seen.now());
+    return guard != null
+        && (guard.permit() != null
+            || !guard.waiting().isEmpty()
+            || seen.now().isBefore(cordoned.plus(DRAIN_SHOWS)));
+  }
+
+  private Call call(Proposal remedy, long target, String task) {
+    String time = Timestamps.format(seen.now());
+    return new Call(
+        new Repair(remedy.type(), Member.hex(remedy.memberId()), time, Result.Running, task),
+        latest.leaderId(),
+        target);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.mainstay.operator.etcd.safety;
+
+import dev.mainstay.api.v1alpha1.MemberStatus.Role;
+import dev.mainstay.operator.etcd.observe.EtcdObservation;
+import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.TopologyView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that the decision about actions depends on. It uses the published findings, which two
+ * rounds have confirmed, so that one lost packet does not change the recommendations.
+ *
+ * @param cordoned names of the nodes that take no new pods, usually before a maintenance
+ * @param fresh maximum age of a round that still describes the present
+ */
+public record EtcdFacts(
+    Instant now,
+    EtcdObservation seen,
+    EtcdTargets targets,
+    Set<String> cordoned,
+    boolean paused,
+    Duration fresh,
+    boolean backupRuns) {
+  public EtcdFacts {
+    cordoned = Set.copyOf(cordoned);
+  }
+
+  public EtcdFacts pausedIf(boolean also) {
+    return new EtcdFacts(now, seen, targets, cordoned, paused || also, fresh, backupRuns);
+  }
+
+  public TopologyView view() {
+    return seen.view();
+  }
+
+  public List<Finding> findings() {
+    return view().findings();
+  }
+
+  public Optional<Finding> finding(long memberId) {
+    return findings().stream().filter(f -> f.member().id() == memberId).findFirst();
+  }
+
+  public Optional<Finding> leader() {
+    return findings().stream().filter(f -> f.role() == Role.Leader && participates(f)).findFirst();
+  }
+
+  public boolean isCordoned(Finding finding) {
+    return finding.node() != null && cordoned.contains(finding.node());
+  }
+
+  public static boolean participates(Finding finding) {
+    return finding.vote() == Vote.PARTICIPATING;
+  }
+}
