@@ -12,6 +12,11 @@ import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.pool.PoolLoop;
+import dev.mainstay.operator.runtime.config.ClusterCa;
+import dev.mainstay.operator.runtime.config.Settings;
+import dev.mainstay.operator.runtime.reconcile.CrdCheck;
+import dev.mainstay.operator.runtime.reconcile.ReconcileMetrics;
+import dev.mainstay.operator.runtime.reconcile.Reconcilers;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
@@ -83,7 +88,7 @@ final class LeaderParts {
             probes.clock),
         drains,
         new TokenSecret(client, settings.namespace(), probes.clock),
-        new Definitions(client, events, probes.json, probes.pools.isPresent()),
+        new CrdCheck(client, events, probes.json, probes.pools.isPresent()),
         () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events, reconcileMetrics)),
         reconcileMetrics);
   }

@@ -1,6 +1,11 @@
 package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.runtime.api.Informers;
+import dev.mainstay.operator.runtime.api.Targets;
+import dev.mainstay.operator.runtime.config.Settings;
+import dev.mainstay.operator.runtime.election.LeaderElection;
+import dev.mainstay.operator.runtime.election.LeaderWatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -19,12 +24,12 @@ final class Session implements AutoCloseable {
   private final KubernetesClient client;
   private final Targets targets;
   private final Runnable onTargets;
-  private final Inventory inventory;
+  private final Informers inventory;
 
   /** The informers send their first events before the constructor of Inventory returns. */
   private volatile boolean listed;
 
-  private final Leadership leadership;
+  private final LeaderElection leadership;
 
   Session(
       KubernetesClient client,
@@ -37,11 +42,11 @@ final class Session implements AutoCloseable {
     this.client = client;
     this.targets = targets;
     this.onTargets = onTargets;
-    this.inventory = new Inventory(client, settings.namespace(), this::changed);
+    this.inventory = new Informers(client, settings.namespace(), this::changed);
     listed = true;
     changed();
     this.leadership =
-        new Leadership(
+        new LeaderElection(
             client,
             settings,
             threads,
@@ -50,7 +55,7 @@ final class Session implements AutoCloseable {
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session opened");
   }
 
-  Inventory inventory() {
+  Informers inventory() {
     return inventory;
   }
 

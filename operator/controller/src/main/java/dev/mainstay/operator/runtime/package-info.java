@@ -1,7 +1,4 @@
-/**
- * The process: settings, API sessions, leader election and HTTP pages. Only this package reads the
- * clock and the environment.
- */
+/** Puts a replica together. Only this package and those below it read clock and environment. */
 @NullMarked
 package dev.mainstay.operator.runtime;
 

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
+import dev.mainstay.operator.runtime.api.Targets;
+import dev.mainstay.operator.runtime.config.Settings;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;

@@ -13,6 +13,7 @@ import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;

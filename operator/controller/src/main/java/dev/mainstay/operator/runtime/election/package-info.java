@@ -1,0 +1,5 @@
+/** The leader election, and the status while nobody leads. */
+@NullMarked
+package dev.mainstay.operator.runtime.election;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package dev.mainstay.operator.runtime.pages;
+
+import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.PeerTransitions;
+import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.report.EndpointReport;
+import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
+import dev.mainstay.operator.etcd.report.EtcdReport;
+import dev.mainstay.operator.pool.KnownPools;
+import dev.mainstay.operator.pool.report.PoolPage;
+import dev.mainstay.operator.runtime.api.Targets;
+import dev.mainstay.operator.status.CertificateReport;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** The content of a replica's pages. It comes from the probes, and needs no API server. */
+public record ReplicaReports(
+    String node,
+    Clock clock,
+    EndpointObserver observer,
+    Targets targets,
+    EtcdMonitors etcd,
+    KnownPools pools,
+    Function<Instant, CertificateReport> certificates,
+    BooleanSupplier apiReachable,
+    BooleanSupplier leading) {
+  public ReplicaPage page() {
+    Instant now = clock.instant();
+    List<EndpointReport> endpoints = endpoints(now);
+    return new ReplicaPage(
+        node,
+        now,
+        apiReachable.getAsBoolean(),
+        leading.getAsBoolean(),
+        endpoints,
+        etcd.reports(),
+        poolPage(endpoints),
+        certificates.apply(now));
+  }
+
+  private List<EndpointReport> endpoints(Instant now) {
+    return observer.endpoints().stream()
+        .map(e -> EndpointReport.of(e, observer.view(e), targets.history(e), now))
+        .toList();
+  }
+
+  private PoolPage poolPage(List<EndpointReport> endpoints) {
+    return pools.page(
+        address ->
+            endpoints.stream()
+                .flatMap(endpoint -> endpoint.addresses().stream())
+                .filter(vip -> vip.address().equals(address) && !vip.routed())
+                .findFirst()
+                .map(vip -> vip.onNodes().stream().sorted().toList()));
+  }
+
+  public PeerTransitions.Observations observations() {
+    Map<String, List<Transition>> seen = new LinkedHashMap<>();
+    observer.endpoints().forEach(e -> seen.put(e, observer.view(e).transitions()));
+    Map<String, HolderSight> holders = new LinkedHashMap<>();
+    Instant now = clock.instant();
+    observer.endpoints().forEach(e -> holders.put(e, observer.view(e).holders(now)));
+    return new PeerTransitions.Observations(node, seen, holders);
+  }
+
+  public Map<String, Object> status() {
+    Map<String, Object> page = new LinkedHashMap<>();
+    page.put("node", node);
+    page.put("time", clock.instant());
+    page.put("apiReachable", apiReachable.getAsBoolean());
+    page.put("leading", leading.getAsBoolean());
+    Map<String, Object> endpoints = new LinkedHashMap<>();
+    observer.endpoints().forEach(e -> endpoints.put(e, observer.view(e)));
+    page.put("endpoints", endpoints);
+    List<EtcdReport> reports = etcd.reports();
+    page.put("etcd", reports.getFirst());
+    page.put("moreEtcd", reports.subList(1, reports.size()));
+    page.put("certificates", certificates.apply(clock.instant()).read());
+    if (!pools.all().isEmpty()) {
+      page.put("poolAddresses", poolPage(endpoints(clock.instant())).rows());
+    }
+    return page;
+  }
+}
