@@ -109,8 +109,11 @@
             <include>**/*E2E.java</include>
             <include>**/*IT.java</include>
           </includes>
-          <!-- The lab's own test first, while no other cluster runs on the machine. -->
-          <runOrder>reversealphabetical</runOrder>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.testclass.order.default=dev.mainstay.e2e.support.ScenarioOrder
+            </configurationParameters>
+          </properties>
           <excludedGroups>${e2e.left-out}</excludedGroups>
           <argLine>--enable-native-access=ALL-UNNAMED</argLine>
           <forkedProcessTimeoutInSeconds>${e2e.limit-seconds}</forkedProcessTimeoutInSeconds>

@@ -13,7 +13,7 @@ import java.util.Objects;
 /** Backups and restores in a lab cluster, with the commands of {@code docs/backup.md}. */
 public final class BackupGuide {
   /** What a person types when the script asks for the cluster's name. */
-  static final String ANSWER = "exec <<<lab\n";
+  public static final String ANSWER = "exec <<<lab\n";
 
   private static final Duration LIMIT = Duration.ofMinutes(8);
 

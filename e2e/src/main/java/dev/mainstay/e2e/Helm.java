@@ -16,26 +16,26 @@ import java.util.stream.Stream;
  * @param chart folder
  * @param program name in {@code e2e/target/bin}, or else on the path
  */
-record Helm(KubeadmCluster cluster, String namespace, Path chart, String program) {
+public record Helm(KubeadmCluster cluster, String namespace, Path chart, String program) {
   private static final String RELEASE = "mainstay";
 
   /** The chart of this checkout. */
-  Helm(KubeadmCluster cluster, String namespace) {
+  public Helm(KubeadmCluster cluster, String namespace) {
     this(cluster, namespace, Checkout.root().resolve("helm/mainstay"));
   }
 
   /** With the lab's Helm 3. */
-  Helm(KubeadmCluster cluster, String namespace, Path chart) {
+  public Helm(KubeadmCluster cluster, String namespace, Path chart) {
     this(cluster, namespace, chart, "helm");
   }
 
   /** Installs or upgrades the chart and waits until Helm reports that it is ready. */
-  void install(String... values) {
+  public void install(String... values) {
     var _ = upgrade(true, values);
   }
 
   /** Installs or upgrades the chart, and returns what Helm has printed. */
-  String upgrade(boolean wait, String... values) {
+  public String upgrade(boolean wait, String... values) {
     return run(
         Duration.ofMinutes(5),
         Stream.concat(
@@ -68,7 +68,7 @@ record Helm(KubeadmCluster cluster, String namespace, Path chart, String program
   }
 
   /** Removes the chart. The CRDs stay. */
-  void uninstall() {
+  public void uninstall() {
     var _ = run(Duration.ofMinutes(3), "uninstall", RELEASE, "--wait", "--timeout", "2m");
   }
 

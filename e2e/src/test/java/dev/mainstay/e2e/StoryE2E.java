@@ -1,18 +1,24 @@
 package dev.mainstay.e2e;
 
-import static dev.mainstay.e2e.SharedCluster.LONG;
+import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.e2e.apiservers.LoadBalancerE2E;
+import dev.mainstay.e2e.backup.RestoreSteps;
 import dev.mainstay.e2e.clients.Ending;
 import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;
+import dev.mainstay.e2e.failover.SwitchoverE2E;
 import dev.mainstay.e2e.lab.ConnectionProbe;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.services.ServiceSteps;
+import dev.mainstay.e2e.support.SharedCluster;
+import dev.mainstay.e2e.support.StopAfterFailure;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -1,0 +1,194 @@
+package dev.mainstay.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.DrainGuard;
+import dev.mainstay.e2e.Guide;
+import dev.mainstay.e2e.Leases;
+import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.NewCluster;
+import dev.mainstay.e2e.lab.ConnectionProbe;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.OutageProbe;
+import dev.mainstay.e2e.lab.OutageReport;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.peers.KubeVip;
+import dev.mainstay.e2e.support.SharedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Follows the guides in {@code docs} without changes. At the end of each guide, the node with the
+ * address fails. A client on port 6443 and the workers must still reach the API.
+ */
+@RequiresDocker
+@Tag("whole")
+class GuidesE2E {
+  private static final String NAME = "guide";
+  private static final int PORT = 6443;
+  private static final Duration LONG = Duration.ofMinutes(5);
+  private static final Duration QUIET = Duration.ofSeconds(3);
+
+  /** How often Mainstay takes over the address. */
+  private static final int ADOPTIONS = 3;
+
+  /** Number of connections that the probe must make at least during each takeover. */
+  private static final int CONNECTIONS = 2000;
+
+  private KubeadmCluster cluster;
+  private Mainstay mainstay;
+
+  @BeforeAll
+  static void makeRoom() {
+    SharedCluster.remove();
+  }
+
+  @AfterEach
+  void remove() {
+    KubeadmCluster.remove(NAME);
+  }
+
+  @Test
+  void newClusterUsesVirtualIp() {
+    // Given
+    NewCluster made =
+        NewCluster.of(
+            KubeadmCluster.named(NAME).controlPlaneNodes(3).workers(1).images(Mainstay.IMAGES));
+    cluster = made.cluster();
+    made.create();
+    made.join();
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+
+    for (int i = 1; i <= ADOPTIONS; i++) {
+      // When, then
+      System.out.println("adoption " + i);
+      assertNoConnectionFails(made::protect);
+      if (i < ADOPTIONS) {
+        assertAddressStaysAfterDeletion();
+      }
+    }
+    made.guardDrains();
+    assertApiSurvivesLossOfHolder();
+  }
+
+  @Test
+  void existingClusterChangesToVirtualIp() {
+    // Given
+    cluster =
+        KubeadmCluster.named(NAME)
+            .controlPlaneNodes(3)
+            .workers(1)
+            .images(Mainstay.IMAGES)
+            .certificateWithoutVirtualIps()
+            .start();
+    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+    var guide = new Guide("existing-cluster.md", cluster);
+
+    // When
+    for (int block = 0; block < guide.size(); block++) {
+      var _ = guide.run(block);
+    }
+
+    // Then
+    assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");
+    assertApiSurvivesLossOfHolder();
+  }
+
+  @Test
+  void mainstayTakesOverAddressFromKubeVip() {
+    // Given
+    cluster =
+        KubeadmCluster.named(NAME)
+            .controlPlaneNodes(3)
+            .images(Stream.concat(Mainstay.IMAGES.stream(), Stream.of(KubeVip.IMAGE)).toList())
+            .start();
+    KubeVip.install(cluster, cluster.virtualIp(0));
+    mainstay = Mainstay.install(cluster, Mainstay.SERVICE_GUARD);
+    cluster.controlPlaneNodes().forEach(this::pointKubeletAtVirtualIp);
+    var guide = new Guide("from-kube-vip.md", cluster);
+    var _ = guide.run(0);
+    String told = guide.run(1);
+    LabNode holder = cluster.node(told.strip().lines().toList().getLast());
+
+    // When
+    OutageReport moved =
+        probeDuring(
+            () -> {
+              cluster.others(holder).forEach(node -> guide.run(2, node));
+              guide.run(2, holder);
+              var _ = guide.run(3);
+            });
+
+    // Then
+    System.out.println("from kube-vip: " + moved.summary());
+    assertThat(moved.longestOutageMillis()).as(moved.summary()).isLessThan(1000);
+    assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");
+    assertApiSurvivesLossOfHolder();
+  }
+
+  /** As kubeadm 1.31 and 1.32 do. */
+  private void pointKubeletAtVirtualIp(LabNode node) {
+    String edit = "s#server: .*#server: https://%s:%d#".formatted(cluster.virtualIp(0), PORT);
+    cluster.exec(node, "sed", "-i", edit, "/etc/kubernetes/kubelet.conf").orThrow("sed");
+  }
+
+  /** Asserts that no connection to the virtual IP fails during the change and shortly after it. */
+  private void assertNoConnectionFails(Runnable change) {
+    try (var probe = new ConnectionProbe(cluster.virtualIp(0), PORT, Duration.ofMillis(5))) {
+      change.run();
+      Waiting.sleep(QUIET);
+      System.out.printf("%d of %d connections failed%n", probe.failed(), probe.connections());
+      assertThat(probe.connections()).isGreaterThan(CONNECTIONS);
+      assertThat(probe.failed()).isZero();
+    }
+  }
+
+  /** Sends ten requests per second during the change and shortly after it. */
+  private OutageReport probeDuring(Runnable change) {
+    try (OutageProbe probe =
+        OutageProbe.to(cluster.virtualIp(0), PORT).every(Duration.ofMillis(100)).start()) {
+      change.run();
+      Waiting.sleep(QUIET);
+      return probe.stop();
+    }
+  }
+
+  /** The address of the cluster's own endpoint stays, because the cluster needs it for its API. */
+  private void assertAddressStaysAfterDeletion() {
+    mainstay.change("{\"deletionPolicy\":\"Delete\"}");
+    mainstay.awaitEndpoint(
+        "a finalizer keeps the resource until all is removed",
+        QUIET,
+        e -> !e.getMetadata().getFinalizers().isEmpty());
+    assertNoConnectionFails(() -> mainstay.delete("main"));
+    assertThat(cluster.kernelHolders(cluster.virtualIp(0), cluster.controlPlaneNodes())).hasSize(1);
+  }
+
+  private void assertApiSurvivesLossOfHolder() {
+    LabNode holder = mainstay.holder();
+    OutageReport seen;
+    Instant killed;
+    try (OutageProbe probe = OutageProbe.to(cluster.virtualIp(0), PORT).start()) {
+      killed = cluster.faults().killNode(holder);
+      probe.awaitQuiet(QUIET, LONG);
+      seen = probe.stop();
+    }
+    System.out.println("holder killed: " + seen.summary());
+    for (LabNode worker : workers()) {
+      var _ = Leases.awaitRenewal(cluster, worker, killed);
+    }
+  }
+
+  private List<LabNode> workers() {
+    return cluster.nodes().stream().filter(node -> !node.controlPlane()).toList();
+  }
+}

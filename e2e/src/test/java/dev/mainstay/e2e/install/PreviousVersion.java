@@ -1,0 +1,58 @@
+package dev.mainstay.e2e.install;
+
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** The version whose chart and image {@code e2e/lab/previous.sh} has made. */
+record PreviousVersion(String commit) {
+  private static final Path FOLDER = Checkout.root().resolve("e2e/target/lab/previous");
+
+  static PreviousVersion read() {
+    try {
+      return new PreviousVersion(Files.readString(FOLDER.resolve("commit")).strip());
+    } catch (IOException e) {
+      throw new LabException("the previous version is missing. Run: bash e2e/lab/previous.sh", e);
+    }
+  }
+
+  /** It has no pools, no backups and no lifetimes of addresses, and it redirects by NAT. */
+  boolean isFirst() {
+    return commit.equals("a90f22d9");
+  }
+
+  boolean poolCrashesOldNft() {
+    return commit.equals("b410acc0");
+  }
+
+  String image() {
+    return "mainstay/mainstay:" + tag();
+  }
+
+  Path chart() {
+    return FOLDER.resolve("helm/mainstay");
+  }
+
+  Mainstay install(KubeadmCluster cluster) {
+    return Mainstay.installFrom(
+        chart(), cluster, values("operator.image.tag=" + tag(), "dataplane.image.tag=" + tag()));
+  }
+
+  /** Returns these chart values, and those that turn on the features that this version has. */
+  String[] values(String... others) {
+    return isFirst()
+        ? others
+        : Stream.concat(
+                Stream.of("addressPools.enabled=true", "backup.enabled=true"), Stream.of(others))
+            .toArray(String[]::new);
+  }
+
+  private String tag() {
+    return "previous-" + commit;
+  }
+}

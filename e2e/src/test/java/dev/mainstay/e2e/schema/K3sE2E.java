@@ -1,0 +1,221 @@
+package dev.mainstay.e2e.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.chart.Chart;
+import dev.mainstay.e2e.install.K3sImage;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.k3s.K3sContainer;
+
+/**
+ * Tests the parts that only the API server does: schema, CEL rules, defaults and server-side apply.
+ * It uses one k3s container instead of the lab. This node cannot hold an address, so no operator
+ * runs.
+ */
+class K3sE2E {
+  private static K3sContainer k3s;
+  private static KubernetesClient client;
+
+  @BeforeAll
+  static void start() {
+    k3s = K3sImage.containerOrSkip(K3sE2E.class);
+    k3s.start();
+    client =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(k3s.getKubeConfigYaml()))
+            .build();
+    for (JsonNode crd : Chart.ofKind(Chart.render(Map.of()), "CustomResourceDefinition")) {
+      apply(crd.toString());
+      client
+          .apiextensions()
+          .v1()
+          .customResourceDefinitions()
+          .withName(crd.at("/metadata/name").asText())
+          .waitUntilCondition(K3sE2E::established, 30, TimeUnit.SECONDS);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    if (client != null) {
+      client.close();
+    }
+    if (k3s != null) {
+      k3s.stop();
+    }
+  }
+
+  @Test
+  void allKindsAreEstablished() {
+    // When
+    List<String> names =
+        client.apiextensions().v1().customResourceDefinitions().list().getItems().stream()
+            .filter(K3sE2E::established)
+            .map(crd -> crd.getMetadata().getName())
+            .toList();
+
+    // Then
+    assertThat(names)
+        .contains(
+            "controlplaneendpoints.mainstay.dev",
+            "etcdtopologies.mainstay.dev",
+            "addresspools.mainstay.dev");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "more/address-pool.yaml",
+        "more/all-fields.yaml",
+        "more/etcd-drain-guard.yaml",
+        "more/two-virtual-ips.yaml",
+        "more/kubernetes-service.yaml",
+        "endpoint.yaml",
+        "etcd.yaml"
+      })
+  void acceptsSample(String file) {
+    // When
+    GenericKubernetesResource stored = apply(Checkout.sample(file));
+    resource(stored).delete();
+
+    // Then
+    assertThat(stored.<Object>get("status")).isEqualTo(Map.of("observedGeneration", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = BadEndpoint.REFUSED)
+  void schemaRefusesEndpoint(String address, int port, String nic, String text) {
+    // When, Then
+    assertThatThrownBy(() -> apply(BadEndpoint.yaml(address, port, nic)))
+        .isInstanceOf(KubernetesClientException.class)
+        .hasMessageContaining(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = BadEndpoint.REFUSED_FIELDS)
+  void schemaRefusesField(String field, String text) {
+    // When, Then
+    assertThatThrownBy(() -> apply(BadEndpoint.yaml(BadEndpoint.unescaped(field))))
+        .isInstanceOf(KubernetesClientException.class)
+        .hasMessageContaining(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = BadEndpoint.CORRECTIONS)
+  void schemaAcceptsCorrection(String before, String after) {
+    // Given
+    apply(BadEndpoint.yaml(before));
+
+    // When
+    GenericKubernetesResource stored = apply(BadEndpoint.yaml(after));
+    resource(stored).delete();
+
+    // Then
+    assertThat(stored.getMetadata().getGeneration()).isEqualTo(2);
+  }
+
+  /** It was the default, so all resources that were created without a selector contain it. */
+  @Test
+  void formerDefaultNodeSelectorCanBeRemoved() {
+    // Given
+    apply(
+        BadEndpoint.yaml(
+            "nodeSelector: {matchLabels: {node-role.kubernetes.io/control-plane: \"\"}}"));
+
+    // When
+    GenericKubernetesResource stored = apply(BadEndpoint.yaml("paused: true"));
+    resource(stored).delete();
+
+    // Then
+    assertThat(stored.<Object>get("spec", "nodeSelector")).isNull();
+  }
+
+  @Test
+  void conditionsOfTwoManagersAreMergedByType() {
+    // Given
+    apply(endpoint(""));
+    applyStatus("mainstay", condition("Ready", "False"), condition("Stalled", "False"));
+    applyStatus("somebody", condition("example.com/Audited", "True"));
+
+    // When
+    GenericKubernetesResource stored = applyStatus("mainstay", condition("Ready", "True"));
+
+    // Then
+    List<Map<String, Object>> conditions = stored.get("status", "conditions");
+    assertThat(conditions)
+        .extracting(c -> c.get("type") + "=" + c.get("status"))
+        .containsExactlyInAnyOrder("Ready=True", "example.com/Audited=True");
+  }
+
+  private static boolean established(CustomResourceDefinition crd) {
+    return crd != null
+        && crd.getStatus() != null
+        && crd.getStatus().getConditions() != null
+        && crd.getStatus().getConditions().stream()
+            .anyMatch(c -> c.getType().equals("Established") && c.getStatus().equals("True"));
+  }
+
+  private static GenericKubernetesResource apply(String text) {
+    GenericKubernetesResource object =
+        Serialization.unmarshal(text, GenericKubernetesResource.class);
+    return resource(object).serverSideApply();
+  }
+
+  /** Applies without force, so that an unexpected conflict between managers fails the test. */
+  private static GenericKubernetesResource applyStatus(String manager, String... conditions) {
+    GenericKubernetesResource object =
+        Serialization.unmarshal(
+            endpoint("status:\n  conditions:\n" + String.join("", conditions)),
+            GenericKubernetesResource.class);
+    var context =
+        new PatchContext.Builder()
+            .withPatchType(PatchType.SERVER_SIDE_APPLY)
+            .withFieldManager(manager)
+            .build();
+    return resource(object).subresource("status").patch(context, object);
+  }
+
+  private static Resource<GenericKubernetesResource> resource(GenericKubernetesResource object) {
+    return client
+        .genericKubernetesResources(object.getApiVersion(), object.getKind())
+        .resource(object);
+  }
+
+  private static String endpoint(String status) {
+    return """
+        apiVersion: mainstay.dev/v1alpha1
+        kind: ControlPlaneEndpoint
+        metadata: {name: merged}
+        spec:
+          virtualIPs:
+          - {address: 172.30.0.102}
+        """
+        + status;
+  }
+
+  private static String condition(String type, String status) {
+    return "  - {type: %s, status: \"%s\", reason: Test, message: \"\", lastTransitionTime: \"%s\"}%n"
+        .formatted(type, status, "2026-11-21T10:00:00Z");
+  }
+}
