@@ -40,21 +40,22 @@ public final class Attempts {
             .noneMatch(r -> Timestamps.within(r.time(), OUTCOME, facts.seen().now()));
   }
 
-  static boolean due(RepairFacts facts, Proposal remedy) {
-    return recent(facts, remedy, AGAIN).findAny().isEmpty() && !givenUp(facts, remedy);
+  static boolean due(RepairFacts facts, Proposal proposal) {
+    return recent(facts, proposal, AGAIN).findAny().isEmpty() && !givenUp(facts, proposal);
   }
 
-  static boolean givenUp(RepairFacts facts, Proposal remedy) {
-    return recent(facts, remedy, Duration.ofHours(1))
+  static boolean givenUp(RepairFacts facts, Proposal proposal) {
+    return recent(facts, proposal, Duration.ofHours(1))
             .filter(r -> r.result() == Result.Failed)
             .count()
         >= FAILURES_AN_HOUR;
   }
 
-  private static Stream<Repair> recent(RepairFacts facts, Proposal remedy, Duration span) {
+  private static Stream<Repair> recent(RepairFacts facts, Proposal proposal, Duration span) {
     return facts.before().actions().stream()
         .filter(
-            r -> r.type() == remedy.type() && Member.hex(remedy.memberId()).equals(r.memberId()))
+            r ->
+                r.type() == proposal.type() && Member.hex(proposal.memberId()).equals(r.memberId()))
         .filter(r -> Timestamps.within(r.time(), span, facts.seen().now()));
   }
 

@@ -11,7 +11,7 @@ import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
-import dev.mainstay.operator.etcd.safety.Liveness;
+import dev.mainstay.operator.etcd.safety.MemberRemoval;
 import dev.mainstay.operator.etcd.safety.Successors;
 import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
@@ -75,21 +75,21 @@ final class Gates {
 
   private final EtcdFacts seen;
   private final RepairMemory memory;
-  private final Proposal remedy;
+  private final Proposal proposal;
 
-  private Gates(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
+  private Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
     this.seen = seen;
     this.memory = memory;
-    this.remedy = remedy;
+    this.proposal = proposal;
   }
 
   /**
    * Returns all objections, in the order of the gates. The action may be taken if there are none.
    */
-  static List<Blocker> objections(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
-    var gates = new Gates(seen, memory, remedy);
+  static List<Blocker> objections(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
+    var gates = new Gates(seen, memory, proposal);
     List<Gate> asked = new ArrayList<>(ALL);
-    asked.addAll(OWN.getOrDefault(remedy.type(), List.of()));
+    asked.addAll(OWN.getOrDefault(proposal.type(), List.of()));
     List<Blocker> found = new ArrayList<>();
     for (Gate gate : asked) {
       String objection = gates.objection(gate);
@@ -101,8 +101,8 @@ final class Gates {
   }
 
   /** The first objection to a repair. Gates about waiting and printed commands do not apply. */
-  static Optional<String> againstRepair(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
-    return objections(seen, memory, remedy).stream()
+  static Optional<String> againstRepair(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
+    return objections(seen, memory, proposal).stream()
         .filter(b -> OF_REPAIRS.contains(b.gate()))
         .map(Blocker::message)
         .findFirst();
@@ -180,7 +180,7 @@ final class Gates {
       case NoOtherLearner ->
           when(
               seen.findings().stream()
-                  .anyMatch(f -> f.member().learner() && f.member().id() != remedy.memberId()),
+                  .anyMatch(f -> f.member().learner() && f.member().id() != proposal.memberId()),
               "another learner is being added.");
       case GraceOver -> graceOver();
       case ToleranceKept -> tolerance();
@@ -188,7 +188,7 @@ final class Gates {
           when(
               !lasted(leaderSince(), LEADERSHIP),
               "the leader changed, or the operator started, less than 10 minutes ago.");
-      case LeaderLast -> leaderLast();
+      case LeaderLast -> Defragmentation.leaderObjection(seen, proposal.memberId());
       case SuccessorReady ->
           when(
               successor(seen, memory).isEmpty(),
@@ -210,7 +210,7 @@ final class Gates {
 
   /** This has no gate of its own, because an older CRD or operator would refuse the new name. */
   private Optional<String> unsafeVersion() {
-    return remedy.type() == ActionType.Defragment
+    return proposal.type() == ActionType.Defragment
         ? Defragmentation.warning(seen.findings())
         : Optional.empty();
   }
@@ -218,49 +218,32 @@ final class Gates {
   private @Nullable String noExecutor() {
     return seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
         ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
-        : when(remedy.executor(seen).isEmpty(), "no member that takes part can be asked to do it.");
+        : when(
+            proposal.executor(seen).isEmpty(), "no member that takes part can be asked to do it.");
   }
 
-  /** The reason for a removal is that the member is dead, so that must be proven, and last. */
   private @Nullable String graceOver() {
-    Duration grace = grace(remedy.type());
-    if (remedy.removesMember()) {
-      Liveness life = Liveness.of(seen, seen.finding(remedy.memberId()).orElseThrow());
-      if (life != Liveness.DEAD) {
-        return "it is not proven dead: " + life.evidence() + ".";
-      }
-      Instant alive = memory.aliveAt().get(remedy.memberId());
-      if (alive != null && !lasted(alive, grace)) {
-        return "its last sign of life was less than " + grace.toMinutes() + " minutes ago.";
+    Duration grace = grace(proposal.type());
+    long id = proposal.memberId();
+    if (proposal.removesMember()) {
+      String alive = MemberRemoval.livenessObjection(seen, id, memory.aliveAt().get(id), grace);
+      if (alive != null) {
+        return alive;
       }
     }
     return when(
-        !lasted(memory.since().get(remedy), grace),
+        !lasted(memory.since().get(proposal), grace),
         "its reason must last for " + grace.toMinutes() + " min.");
   }
 
   private @Nullable String tolerance() {
-    Optional<Quorum> quorum = seen.view().quorum();
-    if (quorum.isEmpty()) {
+    Quorum quorum = seen.view().quorum().orElse(null);
+    if (quorum == null) {
       return "the voters are not known.";
     }
-    if (remedy.type() == ActionType.Defragment) {
-      // During a defragmentation the member answers no requests, as if it had failed.
-      return when(
-          quorum.get().margin() < 1, "no voter may be missing meanwhile: the tolerance is 0.");
-    }
-    // An orphan counts as out, because it does not answer and its node is gone.
-    return when(
-        quorum.get().voters() < 2 || quorum.get().afterRemove(false).margin() < 0,
-        "the voters that are left would have no quorum.");
-  }
-
-  private @Nullable String leaderLast() {
-    boolean leader = seen.leader().filter(l -> l.member().id() == remedy.memberId()).isPresent();
-    return when(
-        leader && seen.findings().size() > 1,
-        "it is the leader, which would stop every write: defragment the others, then move the"
-            + " leadership.");
+    return proposal.type() == ActionType.Defragment
+        ? Defragmentation.toleranceObjection(quorum)
+        : MemberRemoval.quorumObjection(quorum);
   }
 
   private @Nullable String spaceFreed() {

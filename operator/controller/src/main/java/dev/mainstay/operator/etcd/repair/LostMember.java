@@ -39,18 +39,18 @@ record LostMember(RepairFacts facts, Finding member) {
         .isPresent();
   }
 
-  Proposal remedy() {
+  Proposal proposal() {
     return new Proposal(ActionType.RemoveOrphan, member.member().id());
   }
 
   /** Whether the operator removes it, as soon as there is no {@link #obstacle}. */
   boolean automatic() {
-    return facts.allowed() && consented() && !Attempts.givenUp(facts, remedy());
+    return facts.allowed() && consented() && !Attempts.givenUp(facts, proposal());
   }
 
   /** Why nobody should remove it now. */
   Optional<String> obstacle() {
-    return Gates.againstRepair(facts.seen(), facts.memory(), remedy())
+    return Gates.againstRepair(facts.seen(), facts.memory(), proposal())
         .or(facts::obstacle)
         .or(() -> facts.memory().absences().doubt(facts.seen(), member));
   }
@@ -81,7 +81,7 @@ record LostMember(RepairFacts facts, Finding member) {
       return "Mainstay will remove it" + obstacle.orElse(".");
     }
     String command =
-        Recommender.command(facts.seen(), facts.memory(), remedy())
+        Recommender.command(facts.seen(), facts.memory(), proposal())
             .map(text -> " with `" + text + "`.")
             .orElse(" with your distribution's tools.");
     return whyByHand()

@@ -33,18 +33,18 @@ record Proposal(ActionType type, long memberId) {
    * The actions in the order in which they should be taken, at most one for each type and member.
    */
   static List<Proposal> all(EtcdFacts seen, RepairMemory memory) {
-    List<Proposal> remedies = new ArrayList<>();
+    List<Proposal> proposals = new ArrayList<>();
     if (seen.view().latest().alarmed(Alarm.Kind.NOSPACE)) {
-      remedies.add(new Proposal(ActionType.DisarmNoSpace, 0));
+      proposals.add(new Proposal(ActionType.DisarmNoSpace, 0));
     }
     for (Finding finding : seen.findings()) {
       if (finding.member().learner() && isStuck(finding, seen, memory)) {
-        remedies.add(new Proposal(ActionType.EvictLearner, finding.member().id()));
+        proposals.add(new Proposal(ActionType.EvictLearner, finding.member().id()));
       }
     }
     for (Finding finding : seen.findings()) {
       if (isOrphan(finding, seen)) {
-        remedies.add(new Proposal(ActionType.RemoveOrphan, finding.member().id()));
+        proposals.add(new Proposal(ActionType.RemoveOrphan, finding.member().id()));
       }
     }
     List<Long> fragmented =
@@ -56,9 +56,9 @@ record Proposal(ActionType type, long memberId) {
     seen.leader()
         .filter(l -> seen.isCordoned(l) || (safe && fragmented.equals(List.of(l.member().id()))))
         .filter(l -> seen.findings().size() > 1)
-        .ifPresent(l -> remedies.add(new Proposal(ActionType.MoveLeader, l.member().id())));
-    fragmented.forEach(id -> remedies.add(new Proposal(ActionType.Defragment, id)));
-    return remedies;
+        .ifPresent(l -> proposals.add(new Proposal(ActionType.MoveLeader, l.member().id())));
+    fragmented.forEach(id -> proposals.add(new Proposal(ActionType.Defragment, id)));
+    return proposals;
   }
 
   boolean removesMember() {

@@ -34,14 +34,14 @@ public final class Recommender {
   public static List<PlannedAction> plan(EtcdFacts seen, RepairMemory memory) {
     List<PlannedAction> planned = new ArrayList<>();
     @Nullable Proposal open = null;
-    for (Proposal remedy : Proposal.all(seen, memory)) {
-      List<Blocker> objections = new ArrayList<>(Gates.objections(seen, memory, remedy));
+    for (Proposal proposal : Proposal.all(seen, memory)) {
+      List<Blocker> objections = new ArrayList<>(Gates.objections(seen, memory, proposal));
       if (open != null) {
         objections.add(new Blocker(Gate.OneAtATime, open.type() + " comes first."));
       } else if (objections.isEmpty()) {
-        open = remedy;
+        open = proposal;
       }
-      planned.add(action(seen, memory, remedy, objections));
+      planned.add(action(seen, memory, proposal, objections));
     }
     return planned;
   }
@@ -61,46 +61,48 @@ public final class Recommender {
   }
 
   private static PlannedAction action(
-      EtcdFacts seen, RepairMemory memory, Proposal remedy, List<Blocker> objections) {
-    Instant since = memory.since().getOrDefault(remedy, seen.now());
+      EtcdFacts seen, RepairMemory memory, Proposal proposal, List<Blocker> objections) {
+    Instant since = memory.since().getOrDefault(proposal, seen.now());
     boolean free = objections.isEmpty();
     return new PlannedAction(
-        remedy.type(),
-        remedy.memberId() == 0 ? null : Member.hex(remedy.memberId()),
-        seen.finding(remedy.memberId()).map(Finding::title).orElse(null),
-        why(seen, remedy) + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
+        proposal.type(),
+        proposal.memberId() == 0 ? null : Member.hex(proposal.memberId()),
+        seen.finding(proposal.memberId()).map(Finding::title).orElse(null),
+        why(seen, proposal)
+            + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
         Timestamps.format(since),
-        free ? command(seen, memory, remedy).orElse(null) : null,
+        free ? command(seen, memory, proposal).orElse(null) : null,
         free ? null : objections);
   }
 
   /**
    * Empty if no member can get the request. All text that comes from etcd is quoted for the shell.
    */
-  static Optional<String> command(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
-    return remedy
+  static Optional<String> command(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
+    return proposal
         .executor(seen)
         .flatMap(f -> Etcdctl.of(seen.targets(), f))
-        .flatMap(etcdctl -> arguments(seen, memory, remedy).map(a -> etcdctl + " " + a));
+        .flatMap(etcdctl -> arguments(seen, memory, proposal).map(a -> etcdctl + " " + a));
   }
 
-  private static Optional<String> arguments(EtcdFacts seen, RepairMemory memory, Proposal remedy) {
-    return switch (remedy.type()) {
+  private static Optional<String> arguments(
+      EtcdFacts seen, RepairMemory memory, Proposal proposal) {
+    return switch (proposal.type()) {
       case DisarmNoSpace -> Optional.of("alarm disarm");
       case EvictLearner, RemoveOrphan ->
-          Optional.of("member remove " + Member.hex(remedy.memberId()));
+          Optional.of("member remove " + Member.hex(proposal.memberId()));
       case MoveLeader ->
           Gates.successor(seen, memory).map(f -> "move-leader " + Member.hex(f.member().id()));
-      case Defragment -> Optional.of("defrag --command-timeout=" + minutes(memory, remedy) + "m");
+      case Defragment -> Optional.of("defrag --command-timeout=" + minutes(memory, proposal) + "m");
     };
   }
 
   /**
    * A large file takes minutes. By default etcdctl gives up after 5 s, while the member goes on.
    */
-  private static long minutes(RepairMemory memory, Proposal remedy) {
+  private static long minutes(RepairMemory memory, Proposal proposal) {
     long size =
-        memory.status(remedy.memberId()).map(MemberStatus::space).map(s -> s.size()).orElse(0L);
+        memory.status(proposal.memberId()).map(MemberStatus::space).map(s -> s.size()).orElse(0L);
     return 1 + (size >> 20) / MIB_PER_MINUTE;
   }
 
@@ -110,8 +112,8 @@ public final class Recommender {
         .anyMatch(Storage::quotaUnknown);
   }
 
-  private static String why(EtcdFacts seen, Proposal remedy) {
-    ActionType type = remedy.type();
+  private static String why(EtcdFacts seen, Proposal proposal) {
+    ActionType type = proposal.type();
     return switch (type) {
       case DisarmNoSpace ->
           "The alarm NOSPACE stays, and etcd refuses every write, until it is disarmed."
@@ -121,7 +123,7 @@ public final class Recommender {
       case RemoveOrphan ->
           "No node runs this voter, and it does not answer; it counts in the quorum until it is removed.";
       case MoveLeader ->
-          seen.finding(remedy.memberId()).filter(seen::isCordoned).isPresent()
+          seen.finding(proposal.memberId()).filter(seen::isCordoned).isPresent()
               ? "Its node is cordoned: a leader that is moved leaves no gap, one that is stopped"
                   + " does."
               : "Of all members only the leader is left to be defragmented, which would stop every"

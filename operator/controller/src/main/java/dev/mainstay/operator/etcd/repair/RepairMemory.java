@@ -83,8 +83,8 @@ public record RepairMemory(
             before.absences.next(seen));
     var moving = facts.withProgress(before.progress, now);
     Map<Proposal, Instant> since = new HashMap<>();
-    for (Proposal remedy : Proposal.all(seen, moving)) {
-      since.put(remedy, before.since.getOrDefault(remedy, now));
+    for (Proposal proposal : Proposal.all(seen, moving)) {
+      since.put(proposal, before.since.getOrDefault(proposal, now));
     }
     return moving.withSince(since);
   }

@@ -102,20 +102,20 @@ public final class RepairPlanner {
 
   private Optional<Call> removal(List<LostMember> lost) {
     return lost.stream()
-        .filter(m -> m.automatic() && m.obstacle().isEmpty() && Attempts.due(facts, m.remedy()))
+        .filter(m -> m.automatic() && m.obstacle().isEmpty() && Attempts.due(facts, m.proposal()))
         .findFirst()
-        .map(m -> call(m.remedy(), m.remedy().memberId(), m.task()));
+        .map(m -> call(m.proposal(), m.proposal().memberId(), m.task()));
   }
 
   private Optional<Call> move() {
-    var remedy = new Proposal(ActionType.MoveLeader, latest.leaderId());
+    var proposal = new Proposal(ActionType.MoveLeader, latest.leaderId());
     Optional<Finding> leader = seen.leader().filter(seen::isCordoned);
     if (leader.isEmpty()
-        || Gates.againstRepair(seen, facts.memory(), remedy).or(facts::obstacle).isPresent()
+        || Gates.againstRepair(seen, facts.memory(), proposal).or(facts::obstacle).isPresent()
         || !seen.view().links().broken().isEmpty()
-        || leftToGuard(remedy)
+        || leftToGuard(proposal)
         || facts.leaderMovedWithin(BETWEEN_MOVES)
-        || !Attempts.due(facts, remedy)) {
+        || !Attempts.due(facts, proposal)) {
       return Optional.empty();
     }
     return Gates.successors(seen, facts.memory())
@@ -127,7 +127,7 @@ public final class RepairPlanner {
         .map(
             next ->
                 call(
-                    remedy,
+                    proposal,
                     next.member().id(),
                     "Move of etcd's leadership from the cordoned node %s to %s."
                         .formatted(leader.get().title(), next.title())));
@@ -142,10 +142,10 @@ public final class RepairPlanner {
             || seen.now().isBefore(cordoned.plus(DRAIN_SHOWS)));
   }
 
-  private Call call(Proposal remedy, long target, String task) {
+  private Call call(Proposal proposal, long target, String task) {
     String time = Timestamps.format(seen.now());
     return new Call(
-        new Repair(remedy.type(), Member.hex(remedy.memberId()), time, Result.Running, task),
+        new Repair(proposal.type(), Member.hex(proposal.memberId()), time, Result.Running, task),
         latest.leaderId(),
         target);
   }

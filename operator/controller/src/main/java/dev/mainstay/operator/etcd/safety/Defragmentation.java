@@ -1,15 +1,17 @@
 package dev.mainstay.operator.etcd.safety;
 
 import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which versions of etcd may be defragmented. The others can lose data if a snapshot of the leader
- * arrives meanwhile.
+ * Whether a member may be defragmented. Some versions of etcd can lose data if a snapshot of the
+ * leader arrives meanwhile. For a full database only the version counts: it takes no writes anyway.
  *
  * @see <a href="https://github.com/etcd-io/etcd/pull/20653">the fix in etcd 3.5</a>
  */
@@ -42,6 +44,19 @@ public final class Defragmentation {
         .findFirst()
         .map(
             text -> text + ". Upgrade etcd first, or raise --quota-backend-bytes instead: " + PAGE);
+  }
+
+  /** Null if etcd can spare a voter. During a defragmentation the member answers no requests. */
+  public static @Nullable String toleranceObjection(Quorum quorum) {
+    return quorum.margin() < 1 ? "no voter may be missing meanwhile: the tolerance is 0." : null;
+  }
+
+  /** Null unless the member leads others. */
+  public static @Nullable String leaderObjection(EtcdFacts seen, long member) {
+    boolean leads = seen.leader().filter(l -> l.member().id() == member).isPresent();
+    return leads && seen.findings().size() > 1
+        ? "it is the leader, which would stop every write: defragment the others, then move the leadership."
+        : null;
   }
 
   private static boolean isFixed(String version) {

@@ -60,7 +60,7 @@ public enum Liveness {
     return this == ANSWERS || this == SPEAKS_TLS || this == CONNECTED;
   }
 
-  public String evidence() {
+  String evidence() {
     return evidence;
   }
 
