@@ -16,6 +16,7 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.kube.StaleStatusReporter;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.kube.Unreadable;
@@ -24,6 +25,7 @@ import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Timestamps;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -34,6 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +72,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final EventRecorder events;
   private final UnknownAnnotations annotations;
   private final Clock clock;
+
+  /** Names whose last reconcile failed. JOSDK counts no attempts while new events arrive. */
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
   public EtcdTopologyReconciler(
       EtcdSource source,
@@ -129,8 +136,24 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     }
 
     plan.act(topology, events);
+    failing.remove(name);
     Duration rest = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? plan.status() : before);
     return again(plan.again().orElse(rest));
+  }
+
+  /** A single failure is not reported, because requests also fail during each election of etcd. */
+  @Override
+  public ErrorStatusUpdateControl<EtcdTopology> updateErrorStatus(
+      EtcdTopology topology, Context<EtcdTopology> context, Exception error) {
+    boolean repeated = !failing.add(topology.getMetadata().getName());
+    // An interrupt says that this replica no longer leads.
+    if (repeated && !Thread.currentThread().isInterrupted()) {
+      var reporter = new StaleStatusReporter(context.getClient(), events, clock);
+      // It is read again, because a step may have failed after the status was written.
+      Optional.ofNullable(context.getClient().resource(topology).get())
+          .ifPresent(current -> reporter.failed(current, error));
+    }
+    return ErrorStatusUpdateControl.noStatusUpdate();
   }
 
   /** The guard plans first, because everything else depends on the nodes that it has released. */

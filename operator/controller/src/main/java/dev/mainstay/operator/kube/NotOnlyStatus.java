@@ -19,7 +19,7 @@ public final class NotOnlyStatus implements OnUpdateFilter<HasMetadata> {
     return !withoutVersion(now).equals(withoutVersion(before)) || isWithdrawn(now);
   }
 
-  /** The write of a {@link LeaderlessReporter} may arrive after this replica has begun to lead. */
+  /** The write of a {@link StaleStatusReporter} may arrive after this replica has begun to lead. */
   private static boolean isWithdrawn(HasMetadata resource) {
     return resource instanceof ControlPlaneEndpoint endpoint
         && Optional.ofNullable(endpoint.getStatus()).map(status -> status.conditions()).stream()

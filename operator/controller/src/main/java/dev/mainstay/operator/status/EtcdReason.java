@@ -110,6 +110,7 @@ public enum EtcdReason implements Reason {
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.
+  RECONCILE_FAILED("ReconcileFailed"),
   FIRST_PROBES("FirstProbes"),
   OBSERVING("Observing"),
   NOT_STALLED("NotStalled"),

@@ -51,6 +51,26 @@ class EtcdLoopTest {
   }
 
   @Test
+  void repeatedFailureShowsOnTheResourceUntilAReconcileSucceeds() {
+    // Given
+    var _ = loop.refuse(2, "PATCH", "etcdtopologies", 403);
+
+    // When
+    loop.start();
+
+    // Then
+    loop.awaitCondition(TOPOLOGIES, "Ready", "True Healthy");
+    assertThat(loop.versions(TOPOLOGIES, "main"))
+        .anySatisfy(
+            version -> {
+              assertThat(OperatorLoop.conditions(version))
+                  .containsEntry("Ready", "False ReconcileFailed");
+              assertThat(version.toString()).contains(Refusal.MESSAGE);
+            });
+    assertThat(loop.conditions(TOPOLOGIES).toString()).doesNotContain("ReconcileFailed");
+  }
+
+  @Test
   void reportOfTheRecoverySidecarReachesTheResource(@TempDir Path sidecar) throws Exception {
     // Given
     Path report = Files.writeString(sidecar.resolve("problem"), "Permission denied\n");

@@ -4,8 +4,8 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.kube.KubeEventRecorder;
-import dev.mainstay.operator.kube.LeaderlessReporter;
 import dev.mainstay.operator.kube.PeriodicTask;
+import dev.mainstay.operator.kube.StaleStatusReporter;
 import dev.mainstay.operator.runtime.api.ApiServers;
 import dev.mainstay.operator.runtime.config.Settings;
 import dev.mainstay.operator.status.RootCause;
@@ -146,7 +146,7 @@ public final class LeaderWatch {
                 settings.httpPort());
     var events = new KubeEventRecorder(client, settings.pod(), clock);
     try {
-      new LeaderlessReporter(client, events, clock).report(resource, message);
+      new StaleStatusReporter(client, events, clock).leaderless(resource, message);
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("kind", resource.getKind())

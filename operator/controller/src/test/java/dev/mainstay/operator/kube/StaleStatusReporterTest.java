@@ -7,10 +7,14 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.training.StandInApi;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class LeaderlessReporterTest {
+class StaleStatusReporterTest {
   private static final String TOPOLOGY =
       """
       metadata: {name: main}
@@ -44,12 +48,12 @@ class LeaderlessReporterTest {
       EtcdTopology read = stored.create();
       Clock clock = Clock.systemUTC();
       var reporter =
-          new LeaderlessReporter(client, new KubeEventRecorder(client, "a", clock), clock);
+          new StaleStatusReporter(client, new KubeEventRecorder(client, "a", clock), clock);
 
       // When
-      reporter.report(read, "first");
-      reporter.report(read, "of a replica that has read the same version");
-      reporter.report(stored.get(), "of a replica that comes later");
+      reporter.leaderless(read, "first");
+      reporter.leaderless(read, "of a replica that has read the same version");
+      reporter.leaderless(stored.get(), "of a replica that comes later");
 
       // Then
       var before = read.getStatus();
@@ -69,6 +73,42 @@ class LeaderlessReporterTest {
       assertThat(after.history()).isEqualTo(before.history());
       assertThat(after.probe()).isEqualTo(before.probe());
       assertThat(after.observedGeneration()).isEqualTo(7);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-01T00:02:59Z, Healthy, True", "2026-01-01T00:03:00Z, Unknown, Unknown"})
+  void failedReconcileForbidsDisruptionAtOnceAndWithdrawsTheRestLater(
+      Instant now, State state, String other, @TempDir Path folder) throws Exception {
+    try (var api = new StandInApi(folder);
+        var client = api.client()) {
+      // Given
+      var stored = client.resource(new KubeJson().unmarshal(TOPOLOGY, EtcdTopology.class));
+      EtcdTopology read = stored.create();
+      Clock clock = Clock.fixed(now, ZoneOffset.UTC);
+      var reporter =
+          new StaleStatusReporter(client, new KubeEventRecorder(client, "a", clock), clock);
+
+      // When
+      reporter.failed(read, new IllegalStateException("first"));
+      reporter.failed(stored.get(), new IllegalStateException("second"));
+
+      // Then
+      var after = stored.get().getStatus();
+      assertThat(after.state()).isEqualTo(state);
+      assertThat(after.conditions())
+          .map(c -> c.type() + " " + c.status())
+          .contains(
+              "Ready False",
+              "Reconciling True",
+              "DisruptionAllowed Unknown",
+              "OfALaterRelease " + other);
+      assertThat(after.conditions()).map(c -> c.message()).contains(after.summary() + " A note.");
+      assertThat(after.summary()).contains("EtcdTopology main", "second");
+      assertThat(after.disruption().nodes()).isEmpty();
+      assertThat(after.members().getFirst().safeToDisrupt()).isFalse();
+      assertThat(after.drainGuard()).isEqualTo(read.getStatus().drainGuard());
+      assertThat(after.probe()).isEqualTo(read.getStatus().probe());
     }
   }
 }
