@@ -1,6 +1,6 @@
 package dev.mainstay.operator.etcd.recovery;
 
-import dev.mainstay.operator.etcd.client.Shell;
+import dev.mainstay.operator.etcd.observe.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.recovery;
 
-import dev.mainstay.operator.etcd.client.Shell;
 import dev.mainstay.operator.etcd.client.Urls;
+import dev.mainstay.operator.etcd.observe.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.repair;
 
-import dev.mainstay.operator.etcd.client.Shell;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.observe.Shell;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import java.util.List;

@@ -1,5 +1,7 @@
-package dev.mainstay.operator.etcd.client;
+package dev.mainstay.operator.etcd.observe;
 
+import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.quorum.Hosts;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,8 @@
-package dev.mainstay.operator.etcd.client;
+package dev.mainstay.operator.etcd.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.etcd.client.Member;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
