@@ -14,6 +14,7 @@ jobs:
     timeout-minutes: 120
     steps:
     - uses: actions/checkout@v4
+    - uses: ./.github/actions/prepare-runner
     - run: bash .ci/run
     - if: failure()
       uses: actions/upload-artifact@v4
@@ -21,5 +22,6 @@ jobs:
         name: failures
         path: |
           e2e/target/failures
+          e2e/target/logs
           **/target/*-reports
         retention-days: 14

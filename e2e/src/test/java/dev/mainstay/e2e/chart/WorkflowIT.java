@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RequiresDocker
 class WorkflowIT {
   @ParameterizedTest
-  @ValueSource(strings = {"release.yaml", "test.yaml"})
+  @ValueSource(strings = {"release.yaml", "test.yaml", "weekly.yaml"})
   void workflowHasNoMistake(String file) throws IOException {
     assertThat(Checks.actionlint(workflow(file))).isEmpty();
   }
