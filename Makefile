@@ -25,8 +25,8 @@ bundle: images ## write it into a file, for nodes that reach no registry
 release: ## write image, chart, CRDs and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
 	@bash operator/images/release.sh "$(VERSION)" "$(REGISTRY)"
 
-test: ## set this machine up; linters, all tests without a cluster, and the main story in a real cluster
-	@bash $(LAB)/test.sh
+test: ## set this machine up; linters, all tests without a cluster, and the main story in a real cluster (SKIP=verify if make verify has just passed)
+	@bash $(LAB)/test.sh $(if $(filter verify,$(SKIP)),--verified)
 
 test-scenarios: ## the other quick scenarios in real clusters; CI runs them after make test
 	@bash $(LAB)/test.sh --scenarios
@@ -56,7 +56,7 @@ fuzz: ## random input for Mainstay's own parsers, two minutes for each target: m
 	@bash $(LAB)/fuzz.sh '$(or $(DURATION),120)' $(TARGET)
 
 verify: ## format, linters, and the tests that need no Docker
-	@bash $(LAB)/preflight.sh verify && bash $(LAB)/run.sh ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons
+	@bash $(LAB)/test.sh --verify
 
 demo: ## a three-node cluster with Mainstay; the holder of the virtual IP is killed; shows how long a watch, new connections and a Service waited
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.demo.DemoMain

@@ -105,7 +105,7 @@ run() {
   read -r -a heading <<<"$(heading "$part")"
   bash "$LAB/part.sh" "${heading[1]}" "$(classes "$part" | paste -sd, -)" "${heading[@]:2}" </dev/null 2>&1 |
     tee "$STATE/$part.log" |
-    { grep --line-buffered -E '^\[[0-9:]+\] |Running dev\.|Tests run:|^\[ERROR\] +[A-Za-z]|SKIPPED |skipped: ' || true; } ||
+    { grep --line-buffered -E '^\[[0-9:]+\] |Running dev\.|Tests run:|^\[ERROR\] +[A-Za-z]|^NOTE |SKIPPED |skipped: ' || true; } ||
     result=failed
   record "$part" "$code" "$result" $(((SECONDS - began + 59) / 60)) "$commit"
   read -r _ result _ <"$STATE/$part.result"

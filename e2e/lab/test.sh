@@ -1,11 +1,15 @@
 #!/usr/bin/env bash
 # From a bare machine to a verdict, with the time of each phase.
+#   test.sh --verify [MAVEN-OPTION...]     make verify
 #   test.sh [MAVEN-OPTION...]              make test
+#   test.sh --verified [MAVEN-OPTION...]   make test SKIP=verify, right after make verify
 #   test.sh --scenarios [MAVEN-OPTION...]  make test-scenarios: the quick parts that make test leaves out
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+. "$LAB/test-log.sh"
 
-times="" demo=()
+times="" demo=() logs=(/dev/null) mode=--all
+if [[ ${1:-} =~ ^--(verify|verified|scenarios)$ ]]; then mode=$1 && shift; fi
 
 # phase NAME COMMAND...
 phase() {
@@ -16,10 +20,16 @@ phase() {
   return "$status"
 }
 
-# What was skipped has shown nothing, and is not to be overlooked.
-skipped() {
-  local summary=$ROOT/e2e/target/failsafe-reports/failsafe-summary.xml
-  sed -n 's/.*<skipped>\([1-9][0-9]*\)<.*/; \1 e2e SKIPPED, each says why above/p' "$summary"
+# tests LOG-NAME PHASE COMMAND...
+tests() {
+  local log=e2e/target/logs/$1.log
+  logs+=("$log")
+  phase "$2" logged "$log" "${@:3}"
+}
+
+verify() {
+  tests verify "format, linters and tests without Docker" \
+    bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons "$@"
 }
 
 # A second cluster would take the CPU that the tests need to see a failover in time.
@@ -35,31 +45,34 @@ verdict() {
   ((${#demo[@]} == 0)) || docker start "${demo[@]}" >/dev/null || say "the demo's cluster did not start again. Run: make demo"
   say "minutes and seconds of each phase:$times"
   if ((status == 0)); then
-    say "PASSED$(skipped)"
+    say "PASSED: $(count_tests "${logs[@]}")"
   else
-    say "FAILED with status $status; reports: */target/surefire-reports, e2e/target/failsafe-reports, e2e/target/failures"
+    say "FAILED with status $status: $(count_tests "${logs[@]}"); reports: */target/surefire-reports, e2e/target/failsafe-reports, e2e/target/failures"
   fi
 }
 
 cd "$ROOT"
-bash "$LAB/preflight.sh" test
+bash "$LAB/preflight.sh" "$([[ $mode == --verify ]] && echo verify || echo test)"
 trap verdict EXIT
 # After a signal, the verdict would see the status of the last command that has ended.
 trap 'exit 143' TERM
 trap 'exit 130' INT
+if [[ $mode == --verify ]]; then
+  verify "$@"
+  exit
+fi
 switch_demo_off
 
 main_parts=(checks story)
 export MAINSTAY_E2E=required
 phase "programs and images" bash "$LAB/prepare.sh" --checked test-tools
-if [[ ${1:-} == --scenarios ]]; then
-  export MAVEN_ARGS="${MAVEN_ARGS:-} ${*:2}"
-  phase "the other quick scenarios" bash "$LAB/parts.sh" --quick-except "${main_parts[@]}"
+export MAVEN_ARGS="${MAVEN_ARGS:-} $*"
+if [[ $mode == --scenarios ]]; then
+  tests scenarios "the other quick scenarios" bash "$LAB/parts.sh" --quick-except "${main_parts[@]}"
 else
-  export MAVEN_ARGS="${MAVEN_ARGS:-} $*"
-  phase "format, linters and tests without Docker" make --no-print-directory verify
+  [[ $mode == --verified ]] || verify
   # All is compiled now, but Maven's incremental check would compile it again.
   MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
-  phase "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
-  phase "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
+  tests daemons "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
+  tests story "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi
