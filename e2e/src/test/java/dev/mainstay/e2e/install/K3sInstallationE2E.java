@@ -10,6 +10,7 @@ import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.Waiting;
+import dev.mainstay.e2e.support.K3sImage;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.InputStream;

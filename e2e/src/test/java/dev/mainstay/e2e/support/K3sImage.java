@@ -1,4 +1,4 @@
-package dev.mainstay.e2e.install;
+package dev.mainstay.e2e.support;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -27,11 +27,15 @@ public final class K3sImage {
     Optional<String> missing = missing();
     missing.ifPresent(why -> System.out.println(test.getSimpleName() + " skipped: " + why));
     assumeTrue(missing.isEmpty(), missing.orElse(""));
+    return container();
+  }
+
+  public static K3sContainer container() {
     return new K3sContainer(DockerImageName.parse(NAME));
   }
 
   /** Pulls the image if necessary. Returns why it cannot be used, or empty if it can. */
-  private static Optional<String> missing() {
+  public static Optional<String> missing() {
     Optional<String> engine = RequiresDocker.Condition.engineMissing();
     if (engine.isPresent()) {
       return engine;

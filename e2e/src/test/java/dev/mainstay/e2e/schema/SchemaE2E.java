@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.chart.Chart;
-import dev.mainstay.e2e.install.K3sImage;
+import dev.mainstay.e2e.lab.ApiServerContainer;
+import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.support.K3sImage;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
@@ -17,8 +19,10 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,25 +30,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.k3s.K3sContainer;
 
 /**
  * Tests the parts that only the API server does: schema, CEL rules, defaults and server-side apply.
- * It uses one k3s container instead of the lab. This node cannot hold an address, so no operator
- * runs.
+ * It uses k3s, or the lab's kube-apiserver where k3s cannot be had. No operator runs.
  */
-class K3sE2E {
-  private static K3sContainer k3s;
+@RequiresDocker
+class SchemaE2E {
+  private static GenericContainer<?> server;
   private static KubernetesClient client;
 
   @BeforeAll
-  static void start() {
-    k3s = K3sImage.containerOrSkip(K3sE2E.class);
-    k3s.start();
-    client =
-        new KubernetesClientBuilder()
-            .withConfig(Config.fromKubeconfig(k3s.getKubeConfigYaml()))
-            .build();
+  static void start() throws GeneralSecurityException {
+    Optional<String> noK3s = K3sImage.missing();
+    Config config = noK3s.isEmpty() ? startK3s() : startLabServer();
+    System.out.println(
+        "NOTE SchemaE2E runs against "
+            + noK3s.map(why -> "the lab's kube-apiserver, not k3s. " + why).orElse("k3s."));
+    client = new KubernetesClientBuilder().withConfig(config).build();
     for (JsonNode crd : Chart.ofKind(Chart.render(Map.of()), "CustomResourceDefinition")) {
       apply(crd.toString());
       client
@@ -52,8 +57,22 @@ class K3sE2E {
           .v1()
           .customResourceDefinitions()
           .withName(crd.at("/metadata/name").asText())
-          .waitUntilCondition(K3sE2E::established, 30, TimeUnit.SECONDS);
+          .waitUntilCondition(SchemaE2E::established, 30, TimeUnit.SECONDS);
     }
+  }
+
+  private static Config startK3s() {
+    K3sContainer k3s = K3sImage.container();
+    server = k3s;
+    k3s.start();
+    return Config.fromKubeconfig(k3s.getKubeConfigYaml());
+  }
+
+  private static Config startLabServer() throws GeneralSecurityException {
+    var plain = new ApiServerContainer();
+    server = plain;
+    plain.start();
+    return plain.config();
   }
 
   @AfterAll
@@ -61,8 +80,8 @@ class K3sE2E {
     if (client != null) {
       client.close();
     }
-    if (k3s != null) {
-      k3s.stop();
+    if (server != null) {
+      server.stop();
     }
   }
 
@@ -71,7 +90,7 @@ class K3sE2E {
     // When
     List<String> names =
         client.apiextensions().v1().customResourceDefinitions().list().getItems().stream()
-            .filter(K3sE2E::established)
+            .filter(SchemaE2E::established)
             .map(crd -> crd.getMetadata().getName())
             .toList();
 
