@@ -38,18 +38,6 @@ public record Node(
     podCidrs = List.copyOf(podCidrs);
   }
 
-  /** A node with at most one InternalIP. */
-  public Node(
-      String name,
-      Map<String, String> labels,
-      Optional<IpAddress> internalIp,
-      List<String> addresses,
-      List<IpPrefix> podCidrs,
-      boolean cordoned,
-      boolean ready) {
-    this(name, labels, internalIp.stream().toList(), addresses, podCidrs, cordoned, ready, false);
-  }
-
   /** The address on which Mainstay reaches the node: its IPv4 InternalIP, else the IPv6 one. */
   public Optional<IpAddress> internalIp() {
     return preferred(internalIps);

@@ -65,10 +65,13 @@ public final class Plans {
     List<String> subnets = List.of("192.0.2.1", "198.51.100.1");
     List<Nic> nics =
         IntStream.range(0, interfaces.length)
-            .mapToObj(n -> new Nic(interfaces[n], prefixes(subnets.get(n) + i + "/24")))
+            .mapToObj(n -> new Nic(interfaces[n], prefixes(subnets.get(n) + i + "/24"), List.of()))
             .toList();
     return new NodeFacts(
-        "cp-" + i, ip("192.0.2.1" + i), false, Optional.of(new AgentFacts(nics, List.of())));
+        "cp-" + i,
+        List.of(ip("192.0.2.1" + i)),
+        false,
+        Optional.of(new AgentFacts(nics, List.of())));
   }
 
   public static ChildSettings settings(String... seated) {

@@ -43,7 +43,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -128,11 +127,12 @@ public final class SnapshotBuilder {
         new Node(
             name,
             Map.of(),
-            Optional.empty(),
+            List.of(),
             addresses,
             IpPrefix.parseAll(podRanges),
             false,
-            true));
+            true,
+            false));
     return this;
   }
 
@@ -140,7 +140,7 @@ public final class SnapshotBuilder {
   public SnapshotBuilder otherNode(String name, String address) {
     others.add(
         new Node(
-            name, Map.of(), Optional.of(ip(address)), List.of(address), List.of(), false, true));
+            name, Map.of(), List.of(ip(address)), List.of(address), List.of(), false, true, false));
     return this;
   }
 
@@ -210,7 +210,7 @@ public final class SnapshotBuilder {
 
   /** A node that is Ready, and selected if the spec matches these labels. */
   public SnapshotBuilder labelled(String name, Map<String, String> labels) {
-    var node = new Node(name, labels, Optional.empty(), List.of(), List.of(), false, true);
+    var node = new Node(name, labels, List.of(), List.of(), List.of(), false, true, false);
     if (node.matches(endpoint.getSpec().nodeLabels())) {
       nodes.put(name, node);
     } else {

@@ -36,6 +36,11 @@ public final class EtcdSamples {
 
   private EtcdSamples() {}
 
+  /** A node with one address, in no zone, and not cordoned. */
+  public static NodeFact node(String name, String address, boolean ready) {
+    return new NodeFact(name, address, ready, "", List.of(address), false);
+  }
+
   /** A voter that has started, on the usual ports. */
   public static Member voter(long id, String name, String host) {
     return member(id, name, host, false, true);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +27,7 @@ class NodeTest {
           """)
   void emptySelectorSelectsControlPlane(String selector, String node, boolean selected) {
     // Given
-    var labelled = new Node("cp-1", map(node), Optional.empty(), List.of(), List.of(), false, true);
+    var labelled = new Node("cp-1", map(node), List.of(), List.of(), List.of(), false, true, false);
 
     // When, Then
     assertThat(labelled.matches(map(selector))).isEqualTo(selected);

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +56,7 @@ class NodesTest {
   void readsNodeWithoutStatus() {
     assertThat(parsed("{\"metadata\": {\"name\": \"cp-1\"}, \"spec\": {}}"))
         .isEqualTo(
-            new Node("cp-1", Map.of(), Optional.empty(), List.of(), List.of(), false, false));
+            new Node("cp-1", Map.of(), List.of(), List.of(), List.of(), false, false, false));
   }
 
   @Test

@@ -79,11 +79,12 @@ public final class PoolSurroundings {
         new Node(
             "n" + number,
             Map.of(Labels.CONTROL_PLANE, "", "lb", labelled ? "yes" : "no"),
-            IpAddress.parse(address),
+            IpAddress.parse(address).stream().toList(),
             List.of(address),
             List.of(IpPrefix.of("10.244.%d.0/24".formatted(number))),
             false,
-            ready));
+            ready,
+            false));
   }
 
   /** The node n{@code number} loses its power, and Kubernetes has noticed. */

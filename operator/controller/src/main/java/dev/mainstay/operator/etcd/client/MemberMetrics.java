@@ -25,12 +25,6 @@ public record MemberMetrics(
     activePeers = Set.copyOf(activePeers);
   }
 
-  /** A page without traffic. */
-  public MemberMetrics(
-      long memberId, Map<Latency, Histogram> histograms, long quota, Set<Long> activePeers) {
-    this(memberId, histograms, quota, activePeers, new Traffic(Map.of(), Map.of(), 0));
-  }
-
   /**
    * Bytes between this member and the others since its start.
    *

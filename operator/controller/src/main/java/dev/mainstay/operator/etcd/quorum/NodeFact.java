@@ -23,8 +23,4 @@ public record NodeFact(
     zone = zone == null ? "" : zone;
     addresses = addresses == null ? List.of(address) : List.copyOf(addresses);
   }
-
-  public NodeFact(String name, String address, boolean ready) {
-    this(name, address, ready, "", List.of(address), false);
-  }
 }

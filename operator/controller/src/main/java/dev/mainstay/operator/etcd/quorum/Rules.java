@@ -24,15 +24,6 @@ public record Rules(
     boolean requireZoneTolerance,
     boolean allowEven,
     List<LeaderMove> leaderMoves) {
-  /** For a cluster whose leader the operator has not moved. */
-  public Rules(
-      Duration hold,
-      int minFaultTolerance,
-      int expectedMembers,
-      boolean requireZoneTolerance,
-      boolean allowEven) {
-    this(hold, minFaultTolerance, expectedMembers, requireZoneTolerance, allowEven, List.of());
-  }
 
   /** Fits the election timeout of 1 s that kubeadm configures. */
   public static final Duration DEFAULT_HOLD = Duration.ofSeconds(10);

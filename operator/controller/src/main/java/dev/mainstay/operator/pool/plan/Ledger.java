@@ -41,11 +41,7 @@ public record Ledger(AddressPoolSpec spec, List<Lease> leases, List<IpAddress> f
       String name,
       String uid,
       String terms,
-      boolean provisional) {
-    public String service() {
-      return namespace + "/" + name;
-    }
-  }
+      boolean provisional) {}
 
   public List<IpAddress> used() {
     return leases.stream().map(Lease::address).distinct().toList();

@@ -27,12 +27,6 @@ public record NodeFacts(
     addresses = List.copyOf(addresses);
   }
 
-  /** A node with at most one InternalIP. */
-  public NodeFacts(
-      String name, @Nullable IpAddress address, boolean cordoned, Optional<AgentFacts> agent) {
-    this(name, Stream.ofNullable(address).toList(), cordoned, agent);
-  }
-
   /** The IPv4 InternalIP, else the IPv6 one; null if the Node names none. */
   public @Nullable IpAddress address() {
     return addresses.stream().min(Comparator.comparing(IpAddress::family)).orElse(null);
@@ -70,10 +64,6 @@ public record NodeFacts(
     public Nic {
       addresses = List.copyOf(addresses);
       unstable = List.copyOf(unstable);
-    }
-
-    public Nic(String name, List<IpPrefix> addresses) {
-      this(name, addresses, List.of());
     }
 
     /** Whether its name can be written into a configuration. */

@@ -106,6 +106,14 @@ class GathererTest {
   }
 
   private static Node node(String name, Optional<IpAddress> internalIp, String address) {
-    return new Node(name, Map.of(), internalIp, List.of(address), List.of(), false, true);
+    return new Node(
+        name,
+        Map.of(),
+        internalIp.stream().toList(),
+        List.of(address),
+        List.of(),
+        false,
+        true,
+        false);
   }
 }

@@ -34,10 +34,10 @@ class EndpointPolicyTest {
       List.of(node("cp-1", "192.0.2.11"), node("cp-2", "192.0.2.12"), node("cp-3", "192.0.2.13"));
 
   private static NodeFacts node(String name, String address) {
-    var loopback = new Nic("lo", prefixes("127.0.0.1/8"));
-    var nic = new Nic("eth0", prefixes(address + "/24", "192.0.2.100/32"));
+    var loopback = new Nic("lo", prefixes("127.0.0.1/8"), List.of());
+    var nic = new Nic("eth0", prefixes(address + "/24", "192.0.2.100/32"), List.of());
     var agent = new AgentFacts(List.of(loopback, nic), List.of(22, 6443, 9100));
-    return new NodeFacts(name, ip(address), false, Optional.of(agent));
+    return new NodeFacts(name, List.of(ip(address)), false, Optional.of(agent));
   }
 
   private static ControlPlaneEndpointSpec spec(String address, @Nullable String nic, int port) {
@@ -97,10 +97,10 @@ class EndpointPolicyTest {
   @Test
   void interfaceWithInvalidNameIsNotUsed() {
     // Given
-    var bridge = new Nic("br!0", prefixes("192.0.2.12/24"));
-    var second = new Nic("eth1", prefixes("192.0.2.72/24"));
-    var alone = new NodeFacts("cp-2", ip("192.0.2.12"), false, agent(bridge));
-    var spared = new NodeFacts("cp-2", ip("192.0.2.12"), false, agent(bridge, second));
+    var bridge = new Nic("br!0", prefixes("192.0.2.12/24"), List.of());
+    var second = new Nic("eth1", prefixes("192.0.2.72/24"), List.of());
+    var alone = new NodeFacts("cp-2", List.of(ip("192.0.2.12")), false, agent(bridge));
+    var spared = new NodeFacts("cp-2", List.of(ip("192.0.2.12")), false, agent(bridge, second));
 
     // When
     Verdict verdict = verdict(spec("192.0.2.100", null, 8443), List.of(NODES.getFirst(), alone));
@@ -137,12 +137,13 @@ class EndpointPolicyTest {
   @Test
   void manuallyAddedAddressIsNotTheNodesOwn() {
     // Given
-    var beside = new Nic("eth0", prefixes("192.0.2.11/24", "192.0.2.100/24"));
-    var alone = new Nic("eth1", prefixes("192.0.2.100/24"));
+    var beside = new Nic("eth0", prefixes("192.0.2.11/24", "192.0.2.100/24"), List.of());
+    var alone = new Nic("eth1", prefixes("192.0.2.100/24"), List.of());
 
     // Then
-    assertThat(reason(new NodeFacts("cp-1", ip("192.0.2.11"), false, agent(beside)))).isEmpty();
-    var node = new NodeFacts("cp-1", ip("198.51.100.11"), false, agent(alone));
+    assertThat(reason(new NodeFacts("cp-1", List.of(ip("192.0.2.11")), false, agent(beside))))
+        .isEmpty();
+    var node = new NodeFacts("cp-1", List.of(ip("198.51.100.11")), false, agent(alone));
     assertThat(reason(node)).contains("AddressBelongsToNode");
   }
 
@@ -155,7 +156,10 @@ class EndpointPolicyTest {
     var given = new Allocation.Instance(51, Map.of("cp-1", seat));
     var node =
         new NodeFacts(
-            name, ip("192.0.2.11"), false, agent(new Nic("eth0", prefixes("192.0.2.11/24"))));
+            name,
+            List.of(ip("192.0.2.11")),
+            false,
+            agent(new Nic("eth0", prefixes("192.0.2.11/24"), List.of())));
     var in =
         new SnapshotBuilder(spec("198.51.100.100", nic, 8443))
             .nodes(List.of(node))
@@ -207,7 +211,7 @@ class EndpointPolicyTest {
 
   @Test
   void missingNodesAreRejectedAndSilentAgentsAwaited() {
-    var silent = List.of(new NodeFacts("cp-1", ip("192.0.2.11"), false, Optional.empty()));
+    var silent = List.of(new NodeFacts("cp-1", List.of(ip("192.0.2.11")), false, Optional.empty()));
 
     assertThat(verdict(spec("192.0.2.100", null, 8443), List.of()))
         .isInstanceOfSatisfying(

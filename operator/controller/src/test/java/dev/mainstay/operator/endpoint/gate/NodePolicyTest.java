@@ -33,7 +33,7 @@ class NodePolicyTest {
     // Given
     List<NodeFacts> nodes =
         Words.of(listed).stream()
-            .map(n -> new NodeFacts(n, ip("192.0.2.11"), false, Optional.empty()))
+            .map(n -> new NodeFacts(n, List.of(ip("192.0.2.11")), false, Optional.empty()))
             .toList();
 
     // When

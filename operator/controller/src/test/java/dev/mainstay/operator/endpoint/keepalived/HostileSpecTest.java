@@ -106,7 +106,7 @@ class HostileSpecTest {
     assertThat(rendered(automatic, nodes("cp-1", "eth0"))).contains("dev eth0", "server cp-1 ");
     assertThatThrownBy(() -> rendered(automatic, nodes(hostile, "eth0")))
         .isInstanceOf(IllegalArgumentException.class);
-    var unseen = new NodeFacts("cp-1", ip("192.0.2.11"), false, Optional.empty());
+    var unseen = new NodeFacts("cp-1", List.of(ip("192.0.2.11")), false, Optional.empty());
     assertThat(rendered(automatic, nodes("cp-1", hostile)))
         .isEqualTo(rendered(automatic, List.of(unseen, node("cp-2", "eth0", "192.0.2.12"))));
     assertThat(verdict(automatic, nodes("cp-1", hostile))).isInstanceOf(Verdict.Reject.class);
@@ -117,8 +117,9 @@ class HostileSpecTest {
   }
 
   private static NodeFacts node(String name, String nic, String address) {
-    var nics = List.of(new Nic(nic, prefixes(address + "/24")));
-    return new NodeFacts(name, ip(address), false, Optional.of(new AgentFacts(nics, List.of())));
+    var nics = List.of(new Nic(nic, prefixes(address + "/24"), List.of()));
+    return new NodeFacts(
+        name, List.of(ip(address)), false, Optional.of(new AgentFacts(nics, List.of())));
   }
 
   private static Verdict verdict(ControlPlaneEndpointSpec spec, List<NodeFacts> nodes) {

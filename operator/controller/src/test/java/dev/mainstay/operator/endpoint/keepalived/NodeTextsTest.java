@@ -130,6 +130,6 @@ class NodeTextsTest {
 
   private static NodeFacts node(String i, boolean cordoned) {
     NodeFacts node = Plans.node(i, "eth0");
-    return new NodeFacts(node.name(), node.address(), cordoned, node.agent());
+    return new NodeFacts(node.name(), List.of(node.address()), cordoned, node.agent());
   }
 }

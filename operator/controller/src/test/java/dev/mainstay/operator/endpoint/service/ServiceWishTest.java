@@ -116,6 +116,13 @@ class ServiceWishTest {
 
   private static Node node(int i, boolean ready) {
     return new Node(
-        "cp-" + i, Map.of(), IpAddress.parse("192.0.2." + i), List.of(), List.of(), false, ready);
+        "cp-" + i,
+        Map.of(),
+        IpAddress.parse("192.0.2." + i).stream().toList(),
+        List.of(),
+        List.of(),
+        false,
+        ready,
+        false);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -13,7 +14,6 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,7 @@ class MonitorConfigTest {
     // Then
     assertThat(watch.targets().nodes())
         .containsExactly(
-            new NodeFact("cp-1", "192.0.2.1", true),
+            EtcdSamples.node("cp-1", "192.0.2.1", true),
             new NodeFact("cp-2", "192.0.2.2", true, "", List.of("192.0.2.2"), true));
     assertThat(watch.targets().otherNodes()).extracting(NodeFact::name).containsExactly("w-1");
     assertThat(watch.targets().endpoints()).isEmpty();
@@ -109,7 +109,7 @@ class MonitorConfigTest {
   void nodeWithoutIpv4IsWatchedAtItsIpv6Address() {
     // Given
     List<String> addresses = List.of("cp-1", "2001:db8::1");
-    var node = new Node("cp-1", CONTROL_PLANE, Optional.empty(), addresses, List.of(), false, true);
+    var node = new Node("cp-1", CONTROL_PLANE, List.of(), addresses, List.of(), false, true, false);
 
     // When
     MonitorConfig watch = MonitorConfig.of(topology("topology: Stacked"), List.of(node));
@@ -266,6 +266,6 @@ class MonitorConfigTest {
   private static Node node(String name, Map<String, String> labels, boolean cordoned) {
     String address = "192.0.2." + name.charAt(name.length() - 1);
     return new Node(
-        name, labels, Optional.of(ip(address)), List.of(address), List.of(), cordoned, true);
+        name, labels, List.of(ip(address)), List.of(address), List.of(), cordoned, true, false);
   }
 }

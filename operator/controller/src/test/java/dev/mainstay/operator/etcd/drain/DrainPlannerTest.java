@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.AddressSurvival;
@@ -316,7 +316,7 @@ class DrainPlannerTest {
   @Test
   void nodeWhoseMemberWasRemovedNeedsNoPermit() {
     var cluster = new DrainedCluster(2);
-    cluster.sim.otherNodes.add(new NodeFact("cp-3", "192.0.2.13", true));
+    cluster.sim.otherNodes.add(EtcdSamples.node("cp-3", "192.0.2.13", true));
     cluster.nodes.put("cp-3", new NodeState("uid", "boot", false, true));
 
     assertThat(cluster.pass(40).drain("cp-3").pass(6).state()).isEqualTo("free; [cp-3]; []");

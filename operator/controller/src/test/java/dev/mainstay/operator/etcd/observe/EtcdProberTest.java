@@ -343,7 +343,7 @@ class EtcdProberTest {
 
   private List<NodeFact> nodes() {
     return IntStream.rangeClosed(1, etcd.size())
-        .mapToObj(i -> new NodeFact("cp-" + i, FakeEtcd.host(i), true))
+        .mapToObj(i -> EtcdSamples.node("cp-" + i, FakeEtcd.host(i), true))
         .toList();
   }
 

@@ -42,7 +42,7 @@ public class InstantEtcd implements EtcdClient {
 
   List<NodeFact> nodes() {
     return IntStream.rangeClosed(1, members)
-        .mapToObj(i -> new NodeFact("cp-" + i, "192.0.2." + i, true))
+        .mapToObj(i -> EtcdSamples.node("cp-" + i, "192.0.2." + i, true))
         .toList();
   }
 
@@ -97,7 +97,8 @@ public class InstantEtcd implements EtcdClient {
         member,
         Map.of(new Latency(Kind.WAL_FSYNC, 0), new Histogram(counts)),
         0,
-        Set.of(1L, 2L, 3L));
+        Set.of(1L, 2L, 3L),
+        new MemberMetrics.Traffic(Map.of(), Map.of(), 0));
   }
 
   private static void sleep() throws EtcdCallException {

@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +18,7 @@ class ProbeTimesTest {
   void oneFailedRoundRaisesNoAlarmAtAnyInterval(int interval, int hold) {
     // Given
     ProbeTimes times = ProbeTimes.every(Duration.ofSeconds(interval));
-    var rules = new Rules(times.hold(), 1, 0, false, false);
+    var rules = new Rules(times.hold(), 1, 0, false, false, List.of());
     SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
     for (int i = 0; i < 3; i++) {
       sim.round(interval, rules);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.IfLost;
 import dev.mainstay.api.v1alpha1.MemberStatus.RaftLag;
+import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import java.time.Duration;
@@ -84,7 +85,7 @@ class ConcernTest {
   @Test
   void nodeWithoutMemberIsReportedAfterGraceTime() {
     // Given
-    sim.otherNodes.add(new NodeFact("cp-4", "192.0.2.44", true));
+    sim.otherNodes.add(EtcdSamples.node("cp-4", "192.0.2.44", true));
     sim.rounds(2);
 
     // When
@@ -201,7 +202,7 @@ class ConcernTest {
     // When
     State usual = SimulatedEtcd.withDown(4, 0).rounds(10).state();
     SimulatedEtcd intended = SimulatedEtcd.withDown(4, 0);
-    Rules rules = new Rules(Duration.ofSeconds(10), 1, 0, false, true);
+    Rules rules = new Rules(Duration.ofSeconds(10), 1, 0, false, true, List.of());
     intended.round(2, rules);
 
     // Then
@@ -291,7 +292,7 @@ class ConcernTest {
         sim.zones.put(i, names[i]);
       }
     }
-    Rules rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false);
+    Rules rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false, List.of());
 
     // When
     sim.rounds(10, rules);

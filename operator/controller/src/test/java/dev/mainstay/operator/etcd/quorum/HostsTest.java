@@ -70,7 +70,7 @@ class HostsTest {
     var member = new Member(1, "cp-1", false, List.of("https://" + host + ":2380"), List.of());
 
     // When, Then
-    assertThat(Hosts.localUrl(member, List.of(new NodeFact("cp-1", node, true)), 2379))
+    assertThat(Hosts.localUrl(member, List.of(EtcdSamples.node("cp-1", node, true)), 2379))
         .isEqualTo(url);
   }
 

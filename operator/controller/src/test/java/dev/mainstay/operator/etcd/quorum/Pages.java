@@ -86,7 +86,8 @@ public final class Pages {
     counters
         .get(member)
         .forEach((latency, counts) -> histograms.put(latency, new Histogram(counts)));
-    return new MemberMetrics(member, histograms, 0, Set.of());
+    return new MemberMetrics(
+        member, histograms, 0, Set.of(), new MemberMetrics.Traffic(Map.of(), Map.of(), 0));
   }
 
   private static SortedMap<Double, Long> empty() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class PlacesTest {
     // Given
     sim.nodesGone.addAll(Set.of(0, 1, 2));
     sim.externalZones.putAll(Map.of(0, "a", 1, "a", 2, "b"));
-    var rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false);
+    var rules = new Rules(Duration.ofSeconds(10), 1, 0, true, false, List.of());
     sim.round(2, rules);
 
     // When

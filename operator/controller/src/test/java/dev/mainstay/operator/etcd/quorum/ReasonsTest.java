@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class ReasonsTest {
   void adviceForAnotherNumberOfVotersCanBeFollowed(int voters, String advice) {
     // Given
     SimulatedEtcd sim = SimulatedEtcd.withDown(voters, 0);
-    Rules expectsFive = new Rules(Duration.ofSeconds(10), 1, 5, false, true);
+    Rules expectsFive = new Rules(Duration.ofSeconds(10), 1, 5, false, true, List.of());
 
     // When
     sim.round(2, expectsFive);

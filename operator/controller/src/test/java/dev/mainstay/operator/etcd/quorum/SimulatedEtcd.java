@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated cluster. It knows its real state, and creates the rounds that a prober would see. */
 public final class SimulatedEtcd {
-  public static final Rules RULES = new Rules(Duration.ofSeconds(10), 1, 0, false, false);
+  public static final Rules RULES =
+      new Rules(Duration.ofSeconds(10), 1, 0, false, false, List.of());
   public static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
   private static final long CLUSTER = 0xC1;
 

@@ -18,7 +18,7 @@ public final class SplitRounds {
 
   public static Round of(String members) {
     List<NodeFact> nodes =
-        indexes(members).mapToObj(i -> new NodeFact("cp-" + (i + 1), host(i), true)).toList();
+        indexes(members).mapToObj(i -> EtcdSamples.node("cp-" + (i + 1), host(i), true)).toList();
     List<Answer> answers = indexes(members).mapToObj(i -> answer(members, i)).toList();
     return EtcdSamples.round(SimulatedEtcd.START, nodes, true, answers);
   }

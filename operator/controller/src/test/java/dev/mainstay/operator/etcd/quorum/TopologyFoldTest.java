@@ -234,7 +234,7 @@ class TopologyFoldTest {
   void singleMemberIsHealthyIfNoToleranceIsExpected() {
     // Given
     sim = SimulatedEtcd.withDown(1, 0);
-    Rules rules = new Rules(Duration.ofSeconds(10), 0, 0, false, false);
+    Rules rules = new Rules(Duration.ofSeconds(10), 0, 0, false, false, List.of());
 
     // When
     sim.round(2, rules);

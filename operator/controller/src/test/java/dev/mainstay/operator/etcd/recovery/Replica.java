@@ -133,7 +133,8 @@ final class Replica {
   }
 
   private EtcdTargets targets() {
-    List<NodeFact> nodes = machines.stream().map(m -> new NodeFact(m.node, m.host, true)).toList();
+    List<NodeFact> nodes =
+        machines.stream().map(m -> EtcdSamples.node(m.node, m.host, true)).toList();
     EtcdTargets targets =
         external
             ? EtcdSamples.targets(

@@ -167,10 +167,10 @@ public final class SimulatedRounds {
       if (external && i <= parts.size()) {
         endpoints.add(URI.create("https://" + host(i) + ":2379"));
       } else if (!external && (i > parts.size() || part(i).hasNode)) {
-        nodes.add(new NodeFact("cp-" + i, host(i), true));
+        nodes.add(EtcdSamples.node("cp-" + i, host(i), true));
       }
       if (i <= parts.size() && part(i).hasOtherNode) {
-        others.add(new NodeFact("worker-" + i, host(i), true));
+        others.add(EtcdSamples.node("worker-" + i, host(i), true));
       }
     }
     return EtcdSamples.targets(nodes, others, apiReachable, endpoints, layout, 0);

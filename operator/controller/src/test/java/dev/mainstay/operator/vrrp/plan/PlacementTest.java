@@ -43,7 +43,8 @@ class PlacementTest {
     // Given
     List<Nic> nics = Arrays.stream(interfaces.split("; ")).map(PlacementTest::nic).toList();
     var node =
-        new NodeFacts("cp-1", ip("10.1.0.11"), false, Optional.of(new AgentFacts(nics, List.of())));
+        new NodeFacts(
+            "cp-1", List.of(ip("10.1.0.11")), false, Optional.of(new AgentFacts(nics, List.of())));
 
     // When
     Optional<Placement> found =
@@ -55,6 +56,6 @@ class PlacementTest {
 
   private static Nic nic(String text) {
     String[] words = text.split(" ");
-    return new Nic(words[0], IpPrefix.parseAll(List.of(words)));
+    return new Nic(words[0], IpPrefix.parseAll(List.of(words)), List.of());
   }
 }
