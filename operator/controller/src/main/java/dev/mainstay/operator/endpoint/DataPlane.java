@@ -32,36 +32,18 @@ import java.util.function.Supplier;
 
 /**
  * What should run on the nodes: two HAProxy and a provider. Only this class names the providers.
+ *
+ * @param pullSecrets names of the Secrets that the images are pulled with
+ * @param ca hash of the certificate authorities of the API servers, now
+ * @param pagePort of the replicas' pages
  */
-final class DataPlane {
-  private final String namespace;
-  private final DataPlaneImages images;
-  private final List<String> pullSecrets;
-  private final String seLinuxType;
-  private final Supplier<String> ca;
-  private final int pagePort;
-
-  /**
-   * These settings are the same for all endpoints.
-   *
-   * @param pullSecrets names of the Secrets that the images are pulled with
-   * @param ca hash of the certificate authorities of the API servers, now
-   * @param pagePort of the replicas' pages
-   */
-  DataPlane(
-      String namespace,
-      DataPlaneImages images,
-      List<String> pullSecrets,
-      String seLinuxType,
-      Supplier<String> ca,
-      int pagePort) {
-    this.namespace = namespace;
-    this.images = images;
-    this.pullSecrets = pullSecrets;
-    this.seLinuxType = seLinuxType;
-    this.ca = ca;
-    this.pagePort = pagePort;
-  }
+record DataPlane(
+    String namespace,
+    DataPlaneImages images,
+    List<String> pullSecrets,
+    String seLinuxType,
+    Supplier<String> ca,
+    int pagePort) {
 
   /** The program that moves the virtual IPs of this endpoint. */
   Provider provider(ControlPlaneEndpointSpec spec) {

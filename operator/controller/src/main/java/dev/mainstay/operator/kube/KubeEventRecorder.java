@@ -15,22 +15,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes core/v1 Events into the namespace of their object. For a cluster-scoped one, kubectl looks
  * in {@code default}.
+ *
+ * @param reporter name of this pod.
  */
-public final class KubeEventRecorder implements EventRecorder {
+public record KubeEventRecorder(KubernetesClient client, String reporter, Clock clock)
+    implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubeEventRecorder.class);
   private static final String NAMESPACE = "default";
   private static final int MAX_MESSAGE = 1024;
-
-  private final KubernetesClient client;
-  private final String reporter;
-  private final Clock clock;
-
-  /** {@code reporter}: name of this pod. */
-  public KubeEventRecorder(KubernetesClient client, String reporter, Clock clock) {
-    this.client = client;
-    this.reporter = reporter;
-    this.clock = clock;
-  }
 
   @Override
   public void normal(HasMetadata on, Reason reason, String message) {

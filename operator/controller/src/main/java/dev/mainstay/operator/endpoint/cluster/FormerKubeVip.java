@@ -8,20 +8,12 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /** Finds the kube-vip that holds the address of the API servers. Its Lease names it. */
-public final class FormerKubeVip {
+public record FormerKubeVip(KubernetesClient client, Clock clock) {
   private static final String NAMESPACE = "kube-system";
   private static final String LEASE = "plndr-cp-lock";
 
   /** kube-vip renews the Lease every few seconds, with the time of its node. */
   private static final Duration RENEWED = Duration.ofMinutes(1);
-
-  private final KubernetesClient client;
-  private final Clock clock;
-
-  public FormerKubeVip(KubernetesClient client, Clock clock) {
-    this.client = client;
-    this.clock = clock;
-  }
 
   /**
    * Node that holds the address now. Throws KubernetesClientException when the Lease cannot be

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The Leases of kube-vip. */
-public final class Leases {
+public record Leases(KubernetesClient client, String namespace, Clock clock) {
   private static final int ATTEMPTS = 5;
   private static final String OPERATOR = "mainstay";
 
@@ -43,16 +43,6 @@ public final class Leases {
   private static final Duration MARGIN = Duration.ofMillis(500);
 
   private static final Duration LOOK = Duration.ofMillis(100);
-
-  private final KubernetesClient client;
-  private final String namespace;
-  private final Clock clock;
-
-  public Leases(KubernetesClient client, String namespace, Clock clock) {
-    this.clock = clock;
-    this.client = client;
-    this.namespace = namespace;
-  }
 
   /**
    * By virtual IP, the node that has its Lease. Empty if no kube-vip moves the addresses.

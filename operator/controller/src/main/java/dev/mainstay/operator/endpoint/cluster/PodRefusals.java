@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Finds out why the API server refuses a DaemonSet's pods. Only the Events of the DaemonSet
  * controller say it, not the DaemonSet's status. They are read only while a pod is missing.
  */
-public final class PodRefusals {
+public record PodRefusals(KubernetesClient client, String namespace, Clock clock) {
   /**
    * The DaemonSet controller retries at least every 16 minutes, so a newer Event exists if the
    * problem persists.
@@ -35,16 +35,6 @@ public final class PodRefusals {
   private static final Pattern POD_NAME = Pattern.compile("pods \"[^\"]*\"");
 
   private static final int MAX_MESSAGE = 800;
-
-  private final KubernetesClient client;
-  private final String namespace;
-  private final Clock clock;
-
-  public PodRefusals(KubernetesClient client, String namespace, Clock clock) {
-    this.client = client;
-    this.namespace = namespace;
-    this.clock = clock;
-  }
 
   Map<Component, String> of(
       Map<Component, DaemonSet> sets, List<Pod> pods, Map<String, Node> nodes) {

@@ -42,23 +42,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes the data plane of an endpoint whose deletionPolicy is Delete. A finalizer keeps the
  * resource until that is done.
+ *
+ * @param namespace of the operands.
  */
-public final class Remover {
+public record Remover(
+    KubernetesClient client, String namespace, EventRecorder events, Applier applier) {
   static final String FINALIZER = "mainstay.dev/removal";
   private static final Logger LOG = LoggerFactory.getLogger(Remover.class);
-
-  private final KubernetesClient client;
-  private final String namespace;
-  private final EventRecorder events;
-  private final Applier applier;
-
-  /** {@code namespace}: of the operands. */
-  public Remover(KubernetesClient client, String namespace, EventRecorder events, Applier applier) {
-    this.client = client;
-    this.namespace = namespace;
-    this.events = events;
-    this.applier = applier;
-  }
 
   /** Whether the resource has the finalizer exactly if its policy is Delete. */
   public static boolean hasRightFinalizer(ControlPlaneEndpoint endpoint) {

@@ -30,23 +30,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads and writes the objects behind the Service {@code default/kubernetes}. Every method throws
  * KubernetesClientException if a request fails.
+ *
+ * @param namespace of the operands.
  */
-public final class ServiceStore {
+public record ServiceStore(KubernetesClient client, String namespace) {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceStore.class);
   private static final String DEFAULT = "default";
   private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
   /** kube-proxy matches the ports of the Service and of its slices by this name. */
   private static final String PORT_NAME = "https";
-
-  private final KubernetesClient client;
-  private final String namespace;
-
-  /** {@code namespace}: of the operands. */
-  public ServiceStore(KubernetesClient client, String namespace) {
-    this.client = client;
-    this.namespace = namespace;
-  }
 
   /**
    * Selects by name, because anybody who may create a slice can give it the Service's label. It

@@ -29,21 +29,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The provider {@code KubeVip}: the node that has the Lease of a network has its virtual IPs. */
-public final class KubeVipProvider implements AnyKubeVip {
-  private final String image;
-  private final Lease lease;
-
-  /**
-   * Creates it.
-   *
-   * @param image of kube-vip
-   * @param lease times of the election
-   */
-  public KubeVipProvider(String image, Lease lease) {
-    this.image = image;
-    this.lease = lease;
-  }
+/**
+ * The provider {@code KubeVip}: the node that has the Lease of a network has its virtual IPs.
+ *
+ * @param image of kube-vip
+ * @param lease times of the election
+ */
+public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
   public Verdict mayServe(Snapshot seen) {

@@ -19,18 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the requests to one member. There are three: status, linearizable read, local member list.
  */
-final class MemberProbe {
-  private final EtcdClient client;
-  private final Duration timeout;
-  private final LongSupplier nanos;
-  private final ExecutorService threads;
-
-  MemberProbe(EtcdClient client, Duration timeout, LongSupplier nanos, ExecutorService threads) {
-    this.client = client;
-    this.timeout = timeout;
-    this.nanos = nanos;
-    this.threads = threads;
-  }
+record MemberProbe(
+    EtcdClient client, Duration timeout, LongSupplier nanos, ExecutorService threads) {
 
   Answer ask(URI url, String host) throws InterruptedException {
     return answer(url, host).withServedUntil(client.servedUntil(url).orElse(null));

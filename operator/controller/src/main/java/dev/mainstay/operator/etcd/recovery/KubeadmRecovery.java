@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The steps for a stacked etcd that kubeadm has set up. They call the script {@code restore}, which
  * refuses on the wrong node and at the wrong time. So all of them can be pasted at once.
  */
-final class KubeadmRecovery {
+record KubeadmRecovery(Peer survivor, List<Peer> others) {
   /** The chart's sidecar installs the script on the nodes whose recovery file has this path. */
   static final String SCRIPT = "/var/lib/mainstay/etcd/restore";
 
@@ -18,14 +18,6 @@ final class KubeadmRecovery {
 
   private static final String SHA256 = RestoreScript.sha256();
   private static final String FIND = "restore=$(" + Shell.FIND_RESTORE + ")\n";
-
-  private final Peer survivor;
-  private final List<Peer> others;
-
-  private KubeadmRecovery(Peer survivor, List<Peer> others) {
-    this.survivor = survivor;
-    this.others = others;
-  }
 
   static List<Step> steps(Peer survivor, List<Peer> others, int pagePort) {
     var plan = new KubeadmRecovery(survivor, others);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether an action may be taken now. All gates of the action are checked, each on its own.
  * Anything that is not known counts as an objection.
  */
-final class Gates {
+record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
   private static final Duration SETTLED = Duration.ofMinutes(5);
   private static final Duration JOINING = Duration.ofMinutes(10);
   private static final Duration LEADERSHIP = Duration.ofMinutes(10);
@@ -72,16 +72,6 @@ final class Gates {
           Gate.ViewsAgree,
           Gate.NodesKnown,
           Gate.ToleranceKept);
-
-  private final EtcdFacts seen;
-  private final RepairMemory memory;
-  private final Proposal proposal;
-
-  private Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
-    this.seen = seen;
-    this.memory = memory;
-    this.proposal = proposal;
-  }
 
   /**
    * Returns all objections, in the order of the gates. The action may be taken if there are none.

@@ -12,12 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The condition StorageHealthy: warns before a database file reaches the limit of etcd. */
-final class StorageCondition {
-  private final TopologyView view;
-
-  private StorageCondition(TopologyView view) {
-    this.view = view;
-  }
+record StorageCondition(TopologyView view) {
 
   static Line of(TopologyView view) {
     return new StorageCondition(view).line();

@@ -24,44 +24,25 @@ import java.util.stream.Stream;
 /**
  * Finds an API server that works. It tries the one on this node first, then those on other nodes,
  * and at last the cluster's Service address, which may lead to a dead server for some seconds.
+ *
+ * @param nodeAddresses addresses of all nodes, this node's first
+ * @param excluded addresses of the nodes whose API server has the data of another cluster
+ * @param threads starts one virtual thread per task; the clients use them
+ * @param json used by all clients, because it remembers much about the classes that it has read
  */
-public final class ApiServers {
+public record ApiServers(
+    Config base,
+    Supplier<List<IpAddress>> nodeAddresses,
+    Supplier<Set<IpAddress>> excluded,
+    int port,
+    Executor threads,
+    KubernetesSerialization json) {
 
   /**
    * An answer on the LAN takes milliseconds, but /readyz reads from etcd, which may take two
    * seconds.
    */
   static final Duration TIMEOUT = Duration.ofMillis(2500);
-
-  private final Config base;
-  private final Supplier<List<IpAddress>> nodeAddresses;
-  private final Supplier<Set<IpAddress>> excluded;
-  private final int port;
-  private final Executor threads;
-  private final KubernetesSerialization json;
-
-  /**
-   * Does not connect yet.
-   *
-   * @param nodeAddresses addresses of all nodes, this node's first
-   * @param excluded addresses of the nodes whose API server has the data of another cluster
-   * @param threads starts one virtual thread per task; the clients use them
-   * @param json used by all clients, because it remembers much about the classes that it has read
-   */
-  public ApiServers(
-      Config base,
-      Supplier<List<IpAddress>> nodeAddresses,
-      Supplier<Set<IpAddress>> excluded,
-      int port,
-      Executor threads,
-      KubernetesSerialization json) {
-    this.base = base;
-    this.nodeAddresses = nodeAddresses;
-    this.excluded = excluded;
-    this.port = port;
-    this.threads = threads;
-    this.json = json;
-  }
 
   /**
    * The addresses to try, from those of each node. A server's certificate usually has only the

@@ -25,24 +25,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks whether the CRDs in the cluster are older than this operator. The API server drops fields
  * of a spec that they lack, and refuses a status that has one.
+ *
+ * @param withPools whether the operator serves AddressPools, and may read them.
  */
-public final class CrdCheck {
+public record CrdCheck(
+    KubernetesClient client, EventRecorder events, ObjectMapper json, boolean withPools) {
   private static final Logger LOG = LoggerFactory.getLogger(CrdCheck.class);
   private static final String PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
-
-  private final KubernetesClient client;
-  private final EventRecorder events;
-  private final ObjectMapper json;
-  private final boolean withPools;
-
-  /** {@code withPools}: whether the operator serves AddressPools, and may read them. */
-  public CrdCheck(
-      KubernetesClient client, EventRecorder events, ObjectMapper json, boolean withPools) {
-    this.withPools = withPools;
-    this.client = client;
-    this.events = events;
-    this.json = json;
-  }
 
   /** Logs which CRD is too old, and records an Event for each of its resources. */
   void check() {
