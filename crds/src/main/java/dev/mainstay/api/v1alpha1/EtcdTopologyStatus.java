@@ -162,78 +162,18 @@ public record EtcdTopologyStatus(
 
   /** Returns a copy with these repairs. */
   public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        done);
+    return with(disruption, conditions, plannedActions, recoveryPlan, backup, done);
   }
 
   /** Returns a copy with these backups, and with these conditions in place of its own. */
   public EtcdTopologyStatus withBackup(
       @Nullable BackupStatus backups, @Nullable List<Condition> allConditions) {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        allConditions,
-        plannedActions,
-        recoveryPlan,
-        backups,
-        repairs);
+    return with(disruption, allConditions, plannedActions, recoveryPlan, backups, repairs);
   }
 
   /** Returns a copy with this answer about the nodes that may be taken down. */
   public EtcdTopologyStatus withDisruption(@Nullable Disruption answer) {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        answer,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs);
+    return with(answer, conditions, plannedActions, recoveryPlan, backup, repairs);
   }
 
   /** The field {@code disruption.guard}; null if either is absent. */
@@ -244,6 +184,16 @@ public record EtcdTopologyStatus(
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
       @Nullable List<PlannedAction> actions, @Nullable RecoveryPlan recovery) {
+    return with(disruption, conditions, actions, recovery, backup, repairs);
+  }
+
+  private EtcdTopologyStatus with(
+      @Nullable Disruption disruption,
+      @Nullable List<Condition> conditions,
+      @Nullable List<PlannedAction> plannedActions,
+      @Nullable RecoveryPlan recoveryPlan,
+      @Nullable BackupStatus backup,
+      @Nullable RepairStatus repairs) {
     return new EtcdTopologyStatus(
         observedGeneration,
         state,
@@ -261,8 +211,8 @@ public record EtcdTopologyStatus(
         probe,
         history,
         conditions,
-        actions,
-        recovery,
+        plannedActions,
+        recoveryPlan,
         backup,
         repairs);
   }
