@@ -110,18 +110,7 @@ public final class Switchovers {
       String unfit,
       boolean heard,
       boolean current,
-      Set<IpAddress> offline) {
-    /** A node that has all networks. */
-    public Candidate(
-        String node,
-        boolean polled,
-        boolean cordoned,
-        String unfit,
-        boolean heard,
-        boolean current) {
-      this(node, polled, cordoned, unfit, heard, current, Set.of());
-    }
-  }
+      Set<IpAddress> offline) {}
 
   /**
    * The decision.

@@ -238,7 +238,8 @@ final class FakeCluster {
         state
             .pod(Component.VIP, node)
             .filter(p -> p.template().equals(wanted.get(Component.VIP)))
-            .isPresent());
+            .isPresent(),
+        Set.of());
   }
 
   void play(Step step) {

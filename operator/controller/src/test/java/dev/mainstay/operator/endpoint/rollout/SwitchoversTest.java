@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -323,9 +324,10 @@ class SwitchoversTest {
         Optional.empty(),
         Map.of(FakeCluster.VIP, holder),
         List.of(
-            new Candidate("a", true, false, "", true, true),
-            new Candidate("b", true, false, "its keepalived is in state FAULT", true, true),
-            new Candidate("c", true, true, "", true, true)),
+            new Candidate("a", true, false, "", true, true, Set.of()),
+            new Candidate(
+                "b", true, false, "its keepalived is in state FAULT", true, true, Set.of()),
+            new Candidate("c", true, true, "", true, true, Set.of())),
         Drain.NONE);
   }
 
@@ -335,7 +337,7 @@ class SwitchoversTest {
     // Given
     List<Switchovers.Candidate> nodes =
         Stream.of("a", "b")
-            .map(node -> new Switchovers.Candidate(node, true, false, "", true, false))
+            .map(node -> new Switchovers.Candidate(node, true, false, "", true, false, Set.of()))
             .toList();
     var holders = Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b"));
     var handOver = Optional.of(new HandOver("a", Step.Cause.ROLL_OUT));
