@@ -57,8 +57,8 @@ record ReplicaPages(
               endpointMetrics.refresh();
               Session open = session.get();
               conditionMetrics.refresh(
-                  open == null ? List.of() : open.inventory().endpoints(),
-                  open == null ? List.of() : open.inventory().topologies(),
+                  open == null ? List.of() : open.informers().endpoints(),
+                  open == null ? List.of() : open.informers().topologies(),
                   open == null ? List.of() : probes.knownPools.all());
               return probes.registry.scrape();
             })

@@ -24,9 +24,9 @@ final class Session implements AutoCloseable {
   private final KubernetesClient client;
   private final Targets targets;
   private final Runnable onTargets;
-  private final Informers inventory;
+  private final Informers informers;
 
-  /** The informers send their first events before the constructor of Inventory returns. */
+  /** The informers send their first events before the constructor of Informers returns. */
   private volatile boolean listed;
 
   private final LeaderElection leadership;
@@ -42,7 +42,7 @@ final class Session implements AutoCloseable {
     this.client = client;
     this.targets = targets;
     this.onTargets = onTargets;
-    this.inventory = new Informers(client, settings.namespace(), this::changed);
+    this.informers = new Informers(client, settings.namespace(), this::changed);
     listed = true;
     changed();
     this.leadership =
@@ -51,12 +51,12 @@ final class Session implements AutoCloseable {
             settings,
             threads,
             leaders::saw,
-            () -> reconcilers.apply(client, inventory.nodes()));
+            () -> reconcilers.apply(client, informers.nodes()));
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session opened");
   }
 
-  Informers inventory() {
-    return inventory;
+  Informers informers() {
+    return informers;
   }
 
   boolean leading() {
@@ -73,13 +73,13 @@ final class Session implements AutoCloseable {
   @Override
   public void close() {
     leadership.close();
-    inventory.close();
+    informers.close();
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session closed");
   }
 
   private void changed() {
     if (listed) {
-      targets.update(inventory);
+      targets.update(informers);
       onTargets.run();
     }
   }

@@ -124,17 +124,17 @@ public final class Targets {
    * Takes over the current objects, and saves them if something changed. Each informer calls this
    * on its own thread.
    */
-  public synchronized void update(Informers inventory) {
-    List<Node> nodes = inventory.nodes().all();
+  public synchronized void update(Informers informers) {
+    List<Node> nodes = informers.nodes().all();
     List<EtcdTopology> topologies =
-        inventory.topologies().stream()
+        informers.topologies().stream()
             .filter(MonitorConfig::isNeeded)
             .sorted(
                 Comparator.comparing((EtcdTopology t) -> t.getMetadata().getCreationTimestamp())
                     .thenComparing(t -> t.getMetadata().getName()))
             .toList();
     List<EndpointTargets> endpoints =
-        inventory.endpoints().stream()
+        informers.endpoints().stream()
             .sorted(Comparator.comparing(e -> e.getMetadata().getName()))
             .flatMap(e -> endpoint(e).stream())
             .toList();
@@ -144,8 +144,8 @@ public final class Targets {
             topologies.stream().map(t -> MonitorConfig.of(t, nodes)).toList(),
             // If the Secret was deleted, the leader creates a new one within a minute. Until then
             // the nodes accept the old token.
-            inventory.token().orElse(now.token()),
-            inventory.endpoints().stream()
+            informers.token().orElse(now.token()),
+            informers.endpoints().stream()
                 .collect(Collectors.toMap(e -> e.getMetadata().getName(), Targets::history)),
             nodes.stream()
                 .filter(
