@@ -32,6 +32,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The newest operator-framework that resolves. In 5.3 and 5.4, the filter for own writes also drops others'. -->
     <josdk.version>5.2.3</josdk.version>
     <fabric8.version>7.8.0</fabric8.version>
     <!-- The CRD plugin and its API stop at 7.5.2 in the registries; the plugin has a class path of its own. -->

@@ -29,7 +29,7 @@ class CodeMapTest {
     }
 
     // Then
-    assertThat(named).contains("vrrp/plan", "NodeConfig");
+    assertThat(named).contains("vrrp/plan", "CureRunner");
     assertThat(
             named.stream()
                 .filter(
@@ -39,6 +39,6 @@ class CodeMapTest {
                                 file -> file.endsWith(name) || file.endsWith(name + ".java"))))
         .as("names that are no folder and no class below operator/")
         .containsOnly(
-            "helm/mainstay", "ControlPlaneEndpoint", "Delete", "Orphan", "default/kubernetes");
+            "UpdateControl");
   }
 }
