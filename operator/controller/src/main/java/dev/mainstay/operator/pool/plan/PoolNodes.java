@@ -118,6 +118,25 @@ public record PoolNodes(
     return !node.ready() && report(node).isEmpty();
   }
 
+  /** Names of the nodes that have a seat, and may hold addresses once all others know them. */
+  public List<String> joining() {
+    return seated()
+        .filter(node -> !isDown(node))
+        .map(Node::name)
+        .filter(name -> !pool.speakers().contains(name))
+        .toList();
+  }
+
+  /** Names of the nodes that keep their seat while they are down, so that no other can join. */
+  public List<String> downWithSeat() {
+    return seated().filter(this::isDown).map(Node::name).toList();
+  }
+
+  private Stream<Node> seated() {
+    Set<String> members = pool.members();
+    return selected.stream().filter(node -> members.contains(node.name()));
+  }
+
   /** Names of the nodes that report that they run the stored configuration. */
   public Set<String> current() {
     String hash = pool.config().map(config -> ConfigHash.of(config.text())).orElse("none");

@@ -93,7 +93,24 @@ public record HolderStatus(
     } else {
       line = held(address, holders.getFirst());
     }
-    return new HolderStatus(address, holders, backups, line, false);
+    boolean lacksNode = holders.isEmpty() || backups.isEmpty();
+    return new HolderStatus(
+        address, holders, backups, lacksNode ? withBlockedJoin(line, nodes) : line, false);
+  }
+
+  /** Another node or pod is no remedy while that node cannot join. */
+  private static Line withBlockedJoin(Line line, PoolNodes nodes) {
+    List<String> down = nodes.downWithSeat();
+    if (down.isEmpty() || nodes.joining().isEmpty()) {
+      return line;
+    }
+    String wait =
+        "%s cannot join the pool without an answer from %s, or two nodes might hold the address. Start what is down, or, once the machine is off, run \"kubectl delete node %s\". "
+            .formatted(
+                String.join(", ", nodes.joining()),
+                String.join(", ", down),
+                String.join(" ", down));
+    return new Line(line.truth(), line.reason(), wait + line.message());
   }
 
   private static Optional<String> fault(PoolNodes nodes, IpAddress address) {

@@ -120,6 +120,39 @@ class HolderStatusTest {
         .contains("Ready False HolderImpaired", "Available False HolderImpaired");
   }
 
+  @ParameterizedTest
+  @CsvSource({"NO_POD, NoReadyPod", "PROXY_UNHEALTHY, NoHolder", "HOLDS, NoBackup"})
+  void serviceNamesTheDeadNodeThatKeepsAnotherFromJoining(State survivor, String reason) {
+    // Given a pool with two nodes
+    sim.around.nodes.remove("n3");
+    sim.settle().around.kill(1);
+    sim.around.states.put("n2", survivor);
+    sim.settleAndWait();
+    String withoutNewNode = held().getMessage();
+
+    // When
+    sim.around.node(4, true, true);
+    sim.settleAndWait();
+
+    // Then
+    assertThat(withoutNewNode).doesNotContain("delete");
+    assertThat(sim.config("lan").speakers()).doesNotContain("n4");
+    assertThat(held().getReason()).isEqualTo(reason);
+    assertThat(held().getMessage())
+        .contains(
+            "n4 cannot join the pool without an answer from n1",
+            "once the machine is off",
+            "kubectl delete node n1");
+
+    // When the user follows that advice
+    sim.around.nodes.remove("n1");
+    sim.settleAndWait();
+
+    // Then
+    assertThat(sim.config("lan").speakers()).contains("n4");
+    assertThat(held().getMessage()).doesNotContain("delete");
+  }
+
   /** Null: the node does not answer. */
   private void report(State... states) {
     for (int i = 0; i < states.length; i++) {
