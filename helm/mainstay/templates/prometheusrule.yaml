@@ -241,6 +241,15 @@ groups:
       summary: Only one API server is left behind ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}.
       description: If it fails as well, clients get no answer. The condition BackendsHealthy names those that are down, and where to look.
       runbook_url: {{ $docs }}/alerts.md#mainstaylastapiserver
+  # After several elections of etcd, the kubelet may delay a restart by minutes.
+  - alert: MainstayComponentDown
+    expr: max by (component, node) (mainstay_component_up) == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The {{ "{{ $labels.component }}" }} on {{ "{{ $labels.node }}" }} is down.
+      description: If it runs on no node, pods are no longer created or scheduled. Find its container on the node with crictl ps -a, and read its log. The condition ComponentsHealthy says where it still runs.
+      runbook_url: {{ $docs }}/alerts.md#mainstaycomponentdown
   - alert: MainstayEndpointNotFaultTolerant
     expr: max by (kind, name, reason) (mainstay_condition{kind="ControlPlaneEndpoint",type="FaultTolerant",status="False",reason="NoNodeToSpare"}) == 1
     for: 15m

@@ -84,6 +84,12 @@ conditions:
     \ virtual IP."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
+- type: "ComponentsHealthy"
+  status: "Unknown"
+  reason: "NotObserved"
+  message: "Scheduler and controller manager have not been checked yet."
+  observedGeneration: 1
+  lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ConfigurationApplied"
   status: "True"
   reason: "RolledOut"

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.endpoint.observe.CertificateWatch;
+import dev.mainstay.operator.endpoint.observe.ComponentClient;
+import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class Probes implements AutoCloseable {
   private static final Duration STALE_AFTER = Duration.ofMinutes(3);
   private static final Duration CERTIFICATE_ROUND = Duration.ofSeconds(5);
+  private static final Duration COMPONENT_ROUND = Duration.ofSeconds(2);
 
   final LongSupplier nanos;
   final Clock clock = Clock.systemUTC();
@@ -64,6 +67,8 @@ final class Probes implements AutoCloseable {
   final Surroundings surroundings;
   private final CertificateWatch certificates;
   private final PeriodicTask certificateReads;
+  final ComponentWatch components;
+  private final PeriodicTask componentChecks;
   final MetricsPort etcdMetrics;
   final CureNotes cures;
   final EtcdMonitors etcd;
@@ -96,7 +101,18 @@ final class Probes implements AutoCloseable {
             settings.apiPort(),
             served -> new CertificateFiles(settings, clusterCa.get(), etcdSecrets()).dates(served),
             nanos);
-    surroundings = new Surroundings(threads, nanos, certificates, observer::changed);
+    components =
+        new ComponentWatch(
+            settings.node(),
+            new ComponentClient(
+                settings.componentPorts(),
+                settings.hostAddress(),
+                fetcher,
+                settings.httpPort(),
+                threads),
+            nanos);
+    surroundings =
+        new Surroundings(threads, nanos, certificates, components::health, observer::changed);
     etcdMetrics =
         new MetricsPort(
             settings.etcdMetricsPort(),
@@ -132,6 +148,7 @@ final class Probes implements AutoCloseable {
                 settings.node(),
                 registry,
                 new FaultTolerance(observer, clock),
+                components::health,
                 new StateFile(settings.stateDir(), json, threads),
                 recoveryFile,
                 settings.httpPort(),
@@ -148,6 +165,22 @@ final class Probes implements AutoCloseable {
                     new PoolDependencies(
                         on, agents, new PoolMetrics(registry), json, clock, nanos));
     certificateReads = new PeriodicTask("certificates", CERTIFICATE_ROUND, this::readCertificates);
+    componentChecks =
+        new PeriodicTask("components", Duration.ZERO, () -> COMPONENT_ROUND, this::checkComponents);
+  }
+
+  /** The nodes of etcd count too, because the drain guard also works without an endpoint. */
+  private void checkComponents() {
+    Map<String, IpAddress> nodes = apiServers();
+    targets.etcd().stream()
+        .flatMap(config -> config.targets().nodes().stream())
+        .forEach(
+            node ->
+                IpAddress.parse(node.address())
+                    .ifPresent(at -> nodes.putIfAbsent(node.name(), at)));
+    if (components.refresh(nodes)) {
+      observer.endpoints().forEach(observer::changed);
+    }
   }
 
   CertificateDates certificateDates() {
@@ -178,6 +211,7 @@ final class Probes implements AutoCloseable {
   @Override
   public void close() {
     certificateReads.close();
+    componentChecks.close();
     etcd.close();
     etcdMetrics.close();
     observer.close();

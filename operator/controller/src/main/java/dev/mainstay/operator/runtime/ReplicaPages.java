@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
@@ -8,6 +9,7 @@ import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
 import dev.mainstay.operator.runtime.config.Settings;
+import dev.mainstay.operator.runtime.pages.ComponentMetrics;
 import dev.mainstay.operator.runtime.pages.ConditionMetrics;
 import dev.mainstay.operator.runtime.pages.HttpPages;
 import dev.mainstay.operator.runtime.pages.Readiness;
@@ -29,6 +31,7 @@ record ReplicaPages(
         new EndpointMetrics(
             probes.observer, probes.surroundings::expiries, probes.clock, probes.registry);
     var conditionMetrics = new ConditionMetrics(probes.registry);
+    var componentMetrics = new ComponentMetrics(probes.registry);
     ReplicaMetrics.register(probes.registry, this::leading, () -> session.get() != null);
     var reports =
         new ReplicaReports(
@@ -39,6 +42,7 @@ record ReplicaPages(
             probes.etcd,
             probes.knownPools,
             now -> new CertificateReport(probes.certificateDates(), settings.layout(), now),
+            probes.components::health,
             () -> session.get() != null,
             this::leading);
     return new HttpPages(
@@ -55,6 +59,7 @@ record ReplicaPages(
             "/metrics",
             () -> {
               endpointMetrics.refresh();
+              componentMetrics.refresh(probes.components.health());
               Session open = session.get();
               conditionMetrics.refresh(
                   open == null ? List.of() : open.informers().endpoints(),
@@ -66,6 +71,7 @@ record ReplicaPages(
         .text(RecoveryFileProblems.PATH, probes.recoveryFileProblem)
         .text(RestoreScript.PAGE, RestoreScript::text)
         .json(CureNotes.PATH, probes.cures::page)
+        .json(ComponentWatch.PATH, probes.components::page)
         .json("/observations", reports::observations)
         .report(
             "/status",

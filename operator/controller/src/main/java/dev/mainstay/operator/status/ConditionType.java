@@ -9,6 +9,7 @@ public enum ConditionType {
   FAULT_TOLERANT("FaultTolerant"),
   HOLDER_UNIQUE("HolderUnique"),
   BACKENDS_HEALTHY("BackendsHealthy"),
+  COMPONENTS_HEALTHY("ComponentsHealthy"),
   CONFIGURATION_APPLIED("ConfigurationApplied"),
   COLD_START_SAFE("ColdStartSafe"),
   CERTIFICATE_COVERS_ENDPOINT("CertificateCoversEndpoint"),

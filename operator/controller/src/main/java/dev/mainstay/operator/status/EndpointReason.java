@@ -32,6 +32,7 @@ public enum EndpointReason implements Reason {
   CERTIFICATE_EXPIRING("CertificateExpiring"),
   CERTIFICATE_EXPIRED("CertificateExpired"),
   AUTHORITY_EXPIRING("AuthorityExpiring"),
+  COMPONENT_DOWN("ComponentDown"),
   OTHER_SERVER_NAMED("OtherServerNamed"),
   PORT_TAKEN("PortTaken"),
   PORT_IN_USE("PortInUseOnNode"),

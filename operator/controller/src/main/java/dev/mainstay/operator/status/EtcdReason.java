@@ -76,6 +76,7 @@ public enum EtcdReason implements Reason {
   // DisruptionAllowed.
   TOLERANCE_AVAILABLE("ToleranceAvailable"),
   ADDRESS_NOT_REDUNDANT("AddressNotRedundant"),
+  COMPONENT_NOT_REDUNDANT("ComponentNotRedundant"),
   ADDRESS_UNKNOWN("AddressUnknown"),
   QUORUM_UNKNOWN("QuorumUnknown"),
   MEMBER_WITHOUT_NODE("MemberWithoutNode"),

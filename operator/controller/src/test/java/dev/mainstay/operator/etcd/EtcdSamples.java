@@ -18,6 +18,7 @@ import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
 import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Layout;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
@@ -133,6 +134,7 @@ public final class EtcdSamples {
             "cp-1",
             registry,
             AddressSurvival.NO_ADDRESS,
+            () -> ComponentHealth.NONE,
             new StateFile(folder, JSON, save -> {}),
             new RecoveryFileWriter(folder, save -> {}),
             9430,

@@ -9,6 +9,7 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class SimulatedProber implements EtcdSource {
   public final SimulatedEtcd sim;
   public final TestTime time = new TestTime(SimulatedEtcd.START);
   public AddressSurvival addresses = AddressSurvival.NO_ADDRESS;
+  public ComponentHealth components = ComponentHealth.NONE;
   public final StatusFactory factory;
   private @Nullable EtcdObservation latest;
   private Consumer<EtcdObservation> listener = seen -> {};
@@ -37,7 +39,9 @@ public final class SimulatedProber implements EtcdSource {
 
   public SimulatedProber(SimulatedEtcd sim, String observer) {
     this.sim = sim;
-    this.factory = new StatusFactory(time, time::nanos, STALE_AFTER, new Addresses(), observer);
+    this.factory =
+        new StatusFactory(
+            time, time::nanos, STALE_AFTER, new Addresses(), () -> components, observer);
   }
 
   /** Asks the current value of {@link #addresses}, which tests may change. */

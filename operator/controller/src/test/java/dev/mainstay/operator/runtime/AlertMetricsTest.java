@@ -25,10 +25,12 @@ import dev.mainstay.operator.etcd.drain.io.GuardSamples;
 import dev.mainstay.operator.etcd.monitor.EtcdMonitors;
 import dev.mainstay.operator.pool.PoolMetrics;
 import dev.mainstay.operator.pool.SimulatedPools;
+import dev.mainstay.operator.runtime.pages.ComponentMetrics;
 import dev.mainstay.operator.runtime.pages.ConditionMetrics;
 import dev.mainstay.operator.runtime.pages.Readiness;
 import dev.mainstay.operator.runtime.pages.ReplicaMetrics;
 import dev.mainstay.operator.runtime.reconcile.ReconcileMetrics;
+import dev.mainstay.operator.status.ComponentSamples;
 import dev.mainstay.operator.testing.ReleasedMetrics;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
@@ -179,6 +181,7 @@ class AlertMetricsTest {
       watches
           .journal()
           .note("main", new Repair(ActionType.MoveLeader, null, "", Result.Failed, "denied"));
+      new ComponentMetrics(registry).refresh(ComponentSamples.schedulers("UP"));
       new ConditionMetrics(registry).refresh(List.of(endpoint()), List.of(), List.of());
       var pools = new SimulatedPools().pool("lan", "addresses: [192.0.2.200]").service("web", "");
       new PoolMetrics(registry).show(List.copyOf(pools.settle().states.values()), 0);

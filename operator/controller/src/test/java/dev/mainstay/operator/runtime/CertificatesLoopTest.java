@@ -73,7 +73,7 @@ class CertificatesLoopTest {
   }
 
   /** The page, or why there is none. */
-  private static String page(int port, String path, String type) {
+  static String page(int port, String path, String type) {
     try {
       var request =
           URI.create("http://127.0.0.1:" + port + path).toURL().openConnection(Proxy.NO_PROXY);

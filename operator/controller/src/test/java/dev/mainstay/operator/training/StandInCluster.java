@@ -25,6 +25,7 @@ public final class StandInCluster implements AutoCloseable {
   private final StandInApiServer api;
   private final FakeEtcd etcd;
   private final FakeMetricsPort etcdMetrics;
+  private final StandInHealthPort components = new StandInHealthPort();
   private final StandInNodes nodes;
   private final int httpPort;
 
@@ -93,6 +94,8 @@ public final class StandInCluster implements AutoCloseable {
         Map.entry("MAINSTAY_STATE_DIR", folder.resolve("state").toString()),
         Map.entry("MAINSTAY_ETCD_CERT_DIR", folder.resolve("etcd").toString()),
         Map.entry("MAINSTAY_ETCD_METRICS_PORT", String.valueOf(etcdMetrics.port())),
+        Map.entry("MAINSTAY_SCHEDULER_PORT", components.port()),
+        Map.entry("MAINSTAY_CONTROLLER_MANAGER_PORT", components.port()),
         Map.entry("KUBERNETES_AUTH_TRYKUBECONFIG", "false"), // it would name a real cluster
         Map.entry("KUBERNETES_SERVICE_HOST", "127.0.0.1"),
         Map.entry("KUBERNETES_SERVICE_PORT", String.valueOf(api.port())),
@@ -127,5 +130,6 @@ public final class StandInCluster implements AutoCloseable {
     nodes.close();
     etcd.close();
     etcdMetrics.close();
+    components.close();
   }
 }

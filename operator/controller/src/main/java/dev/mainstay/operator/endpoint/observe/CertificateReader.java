@@ -37,7 +37,7 @@ final class CertificateReader {
 
   private CertificateReader() {}
 
-  /** For connections on which nothing is sent. */
+  /** For connections on which no secret is sent. */
   static SSLContext acceptingAll() {
     try {
       SSLContext tls = SSLContext.getInstance("TLS");

@@ -17,8 +17,7 @@ import javax.net.ssl.SSLSocket;
 
 /**
  * Connects as a client does, and completes a TLS handshake. An API server logs an error for each
- * connection that ends earlier. No request follows, so credentials and anonymous access do not
- * matter, and the audit log gets no entry.
+ * connection that ends earlier.
  */
 final class Handshake {
   /** Long enough for the kernel to repeat a lost SYN once. */
@@ -37,8 +36,18 @@ final class Handshake {
     this.threads = threads;
   }
 
+  /** What follows the handshake. It fails the attempt by throwing. */
+  interface Exchange {
+    void run(SSLSocket socket) throws IOException;
+  }
+
+  /** No request follows, so anonymous access does not matter, and the audit log gets no entry. */
   Result attempt() {
-    Future<Result> running = threads.submit(this::connect);
+    return attempt(Handshake::leave);
+  }
+
+  Result attempt(Exchange then) {
+    Future<Result> running = threads.submit(() -> connect(then));
     try {
       return running.get(WHOLE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
@@ -51,7 +60,7 @@ final class Handshake {
     }
   }
 
-  private Result connect() throws IOException {
+  private Result connect(Exchange then) throws IOException {
     try (var plain = new Socket(Proxy.NO_PROXY)) {
       try {
         plain.connect(target, STEP_MILLIS);
@@ -64,7 +73,7 @@ final class Handshake {
               tls.getSocketFactory()
                   .createSocket(plain, target.getHostString(), target.getPort(), true)) {
         socket.startHandshake();
-        leave(socket);
+        then.run(socket);
         return Result.OPEN;
       }
     }

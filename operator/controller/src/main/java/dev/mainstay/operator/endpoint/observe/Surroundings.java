@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class Surroundings {
   private final LongSupplier nanos;
   private final Consumer<String> onChange;
   private final CertificateWatch certificates;
+  private final Supplier<ComponentHealth> components;
   private final AddressProbe addresses = new AddressProbe();
   private final Map<String, Asked> byEndpoint = new HashMap<>();
 
@@ -46,8 +49,10 @@ public final class Surroundings {
       Executor threads,
       LongSupplier nanos,
       CertificateWatch certificates,
+      Supplier<ComponentHealth> components,
       Consumer<String> onChange) {
     this.certificates = certificates;
+    this.components = components;
     this.threads = threads;
     this.nanos = nanos;
     this.onChange = onChange;
@@ -87,6 +92,7 @@ public final class Surroundings {
    * @param listening by port of {@link Question#freePorts}, a node on which it is in use; empty
    *     text if it is free
    * @param dates of all certificates that this replica knows, also from earlier questions
+   * @param components on the nodes of {@link Question#apiServers}
    */
   public record Findings(
       Map<String, Set<IpAddress>> certificates,
@@ -94,9 +100,17 @@ public final class Surroundings {
       Map<String, Set<IpAddress>> resolved,
       Map<IpAddress, AddressProbe.Use> uses,
       Map<Integer, String> listening,
-      CertificateDates dates) {
+      CertificateDates dates,
+      ComponentHealth components) {
     public static final Findings NONE =
-        new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), CertificateDates.NONE);
+        new Findings(
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            CertificateDates.NONE,
+            ComponentHealth.NONE);
 
     public Findings {
       certificates = Map.copyOf(certificates);
@@ -106,8 +120,8 @@ public final class Surroundings {
       listening = Map.copyOf(listening);
     }
 
-    Findings with(CertificateDates newer) {
-      return new Findings(certificates, expiries, resolved, uses, listening, newer);
+    Findings with(CertificateDates newer, ComponentHealth health) {
+      return new Findings(certificates, expiries, resolved, uses, listening, newer, health);
     }
   }
 
@@ -134,7 +148,7 @@ public final class Surroundings {
       threads.execute(() -> answered(endpoint, question, ask(question)));
     }
     // The findings may be from the last time that this replica led, before a renewal.
-    return last.found().with(dates);
+    return last.found().with(dates, components.get().on(question.apiServers().keySet()));
   }
 
   /**
@@ -204,6 +218,7 @@ public final class Surroundings {
         resolved,
         uses,
         listening,
-        certificates.dates(question.apiServers().keySet()));
+        certificates.dates(question.apiServers().keySet()),
+        ComponentHealth.NONE);
   }
 }

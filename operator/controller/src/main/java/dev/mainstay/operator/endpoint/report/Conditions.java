@@ -6,6 +6,7 @@ import static dev.mainstay.operator.status.ConditionType.CERTIFICATES_VALID;
 import static dev.mainstay.operator.status.ConditionType.CERTIFICATE_COVERS_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.CLUSTER_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.COLD_START_SAFE;
+import static dev.mainstay.operator.status.ConditionType.COMPONENTS_HEALTHY;
 import static dev.mainstay.operator.status.ConditionType.CONFIGURATION_APPLIED;
 import static dev.mainstay.operator.status.ConditionType.FAULT_TOLERANT;
 import static dev.mainstay.operator.status.ConditionType.HOLDER_UNIQUE;
@@ -53,6 +54,7 @@ final class Conditions {
           FAULT_TOLERANT,
           HOLDER_UNIQUE,
           BACKENDS_HEALTHY,
+          COMPONENTS_HEALTHY,
           CONFIGURATION_APPLIED,
           COLD_START_SAFE,
           CERTIFICATE_COVERS_ENDPOINT,
@@ -91,6 +93,7 @@ final class Conditions {
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
+    put(set, COMPONENTS_HEALTHY, seen.surroundings().components().line());
     Line applied = configurationApplied(seen, outcome);
     put(set, CONFIGURATION_APPLIED, applied);
     Line coldStart = ColdStart.of(seen);

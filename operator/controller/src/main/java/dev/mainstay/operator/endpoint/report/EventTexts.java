@@ -89,7 +89,7 @@ final class EventTexts {
     Optional.ofNullable(now.conditions()).stream()
         .flatMap(List::stream)
         .filter(c -> !QUIET.contains(c.type()))
-        .filter(c -> turned(known.conditions().get(c.type()), c.status()))
+        .filter(c -> isNews(known.conditions().get(c.type()), c))
         .filter(c -> !warnsDaily(c))
         .map(EventTexts::item)
         .forEach(news::add);
@@ -98,6 +98,15 @@ final class EventTexts {
         .map(EventTexts::item)
         .ifPresent(news::add);
     return news;
+  }
+
+  /** ComponentsHealthy is Unknown while replicas restart, and may be False from the beginning. */
+  private static boolean isNews(@Nullable Condition before, Condition now) {
+    if (!now.type().equals(ConditionType.COMPONENTS_HEALTHY.text())) {
+      return turned(before, now.status());
+    }
+    boolean wasDown = before != null && before.status().equals("False");
+    return now.status().equals(wasDown ? "True" : "False");
   }
 
   /**

@@ -68,6 +68,7 @@ final class EtcdMonitor {
             with.nanos(),
             with.staleAfter(),
             with.addresses(),
+            with.components(),
             with.observer(),
             this::advise);
     cure = new CureRunner(this::watch, own -> CureCalls.of(own, prober), with.forCure());

@@ -42,7 +42,12 @@ public final class EtcdMonitors implements EtcdSource, DrainClient, RepairClient
     this.exclusions = new Exclusions(with.nanos());
     this.unwatched =
         new StatusFactory(
-            with.clock(), with.nanos(), with.staleAfter(), with.addresses(), with.observer());
+            with.clock(),
+            with.nanos(),
+            with.staleAfter(),
+            with.addresses(),
+            with.components(),
+            with.observer());
     this.noTopology = new PageReporter(Optional::empty, unwatched, view -> Optional.empty());
   }
 

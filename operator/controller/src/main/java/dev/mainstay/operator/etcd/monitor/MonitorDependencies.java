@@ -8,12 +8,14 @@ import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.etcd.repair.io.CureRunner;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What all watched clusters of a replica share.
@@ -36,6 +38,7 @@ public record MonitorDependencies(
     String observer,
     MeterRegistry registry,
     AddressSurvival addresses,
+    Supplier<ComponentHealth> components,
     StateFile memory,
     RecoveryFileWriter recoveryFile,
     int pagePort,

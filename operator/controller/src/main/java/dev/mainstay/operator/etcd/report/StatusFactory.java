@@ -18,6 +18,7 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +61,9 @@ public final class StatusFactory {
       LongSupplier nanos,
       Duration staleAfter,
       AddressSurvival addresses,
+      Supplier<ComponentHealth> components,
       String observer) {
-    this(clock, nanos, staleAfter, addresses, observer, (seen, status) -> status);
+    this(clock, nanos, staleAfter, addresses, components, observer, (seen, status) -> status);
   }
 
   /**
@@ -77,13 +80,14 @@ public final class StatusFactory {
       LongSupplier nanos,
       Duration staleAfter,
       AddressSurvival addresses,
+      Supplier<ComponentHealth> components,
       String observer,
       BiFunction<EtcdObservation, EtcdTopologyStatus, EtcdTopologyStatus> advice) {
     this.clock = clock;
     this.nanos = nanos;
     this.staleAfter = staleAfter;
     this.disruptions =
-        new Disruptions(addresses, seen -> age(seen).compareTo(seen.view().hold()) > 0);
+        new Disruptions(addresses, components, seen -> age(seen).compareTo(seen.view().hold()) > 0);
     this.observer = observer;
     this.advice = advice;
   }

@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Objection;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Ruling;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.ControlPlaneComponent;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes may be taken down now, judged by both etcd's quorum and the virtual IPs. A node
- * counts as unsafe unless it is shown to be safe.
+ * Which nodes may be taken down now, judged by etcd's quorum, the virtual IPs, scheduler and
+ * controller manager. A node counts as unsafe unless it is shown to be safe.
  *
  * @param allowed TRUE if every node may be taken down, one at a time
  * @param nodes names of the nodes that may be taken down, one at a time; ascending
@@ -171,6 +172,9 @@ public record Disruption(
               .formatted(titles, String.join(", ", rule.leaving()));
       case ADDRESS, ADDRESS_UNKNOWN ->
           "The virtual IPs may need %s: %s.".formatted(titles, addressProblems(rulings));
+      case COMPONENT ->
+          "Without %s, no node would be left to run %s. Repair or uncordon another node first: see docs/conditions.md."
+              .formatted(titles, lostComponents(rulings, rule));
       case ALARMS_UNKNOWN -> NO_STATUS;
       case LINKS_UNKNOWN ->
           "The quorum may need %s, because the links between the other members are not known.%s"
@@ -179,6 +183,17 @@ public record Disruption(
           "Before %s may go, the whole cluster must have been well for %d s."
               .formatted(titles, RecentRounds.PERIOD.toSeconds());
     };
+  }
+
+  private static String lostComponents(List<Ruling> rulings, DisruptionRule rule) {
+    return rulings.stream()
+        .flatMap(ruling -> Stream.ofNullable(ruling.node()))
+        .flatMap(node -> rule.onlyOn(node).stream())
+        .distinct()
+        .sorted()
+        .map(ControlPlaneComponent::text)
+        .reduce((a, b) -> a + " or " + b)
+        .orElse("a component");
   }
 
   private static String addressProblems(List<Ruling> rulings) {

@@ -6,6 +6,8 @@ import dev.mainstay.operator.etcd.quorum.Placement;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.status.ControlPlaneComponent;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ final class DisruptionRule {
     LINK_BROKEN(Truth.FALSE, EtcdReason.LINK_BROKEN),
     CORDON(Truth.FALSE, EtcdReason.NODE_CORDONED),
     ADDRESS(Truth.FALSE, EtcdReason.ADDRESS_NOT_REDUNDANT),
+    COMPONENT(Truth.FALSE, EtcdReason.COMPONENT_NOT_REDUNDANT),
     ALARMS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ALARMS_UNKNOWN),
     LINKS_UNKNOWN(Truth.UNKNOWN, EtcdReason.LINKS_UNKNOWN),
     ADDRESS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ADDRESS_UNKNOWN),
@@ -56,15 +59,21 @@ final class DisruptionRule {
 
   private final TopologyView view;
   private final AddressSurvival addresses;
+  private final ComponentHealth components;
   private final Evidence steady;
   private final Placement placement;
   private final Set<String> leaving;
 
   /** {@code steady}: what all recent rounds have proven. {@code leaving} count as gone. */
   DisruptionRule(
-      TopologyView view, AddressSurvival addresses, Evidence steady, Set<String> leaving) {
+      TopologyView view,
+      AddressSurvival addresses,
+      ComponentHealth components,
+      Evidence steady,
+      Set<String> leaving) {
     this.view = view;
     this.addresses = addresses;
+    this.components = components;
     this.steady = steady;
     this.placement = Placement.of(view.latest(), addresses.nodes());
     this.leaving = leaving;
@@ -73,6 +82,11 @@ final class DisruptionRule {
   /** The cordoned nodes that count as gone. */
   Set<String> leaving() {
     return leaving;
+  }
+
+  /** The components that the cluster would lose with this node. */
+  List<ControlPlaneComponent> onlyOn(String node) {
+    return components.onlyOn(node, leaving);
   }
 
   List<Ruling> rulings() {
@@ -126,6 +140,9 @@ final class DisruptionRule {
     }
     if (any(outlooks, Truth.FALSE)) {
       return Objection.ADDRESS;
+    }
+    if (possible.stream().anyMatch(node -> !onlyOn(node).isEmpty())) {
+      return Objection.COMPONENT;
     }
     if (!Evidence.alarmsSeen(view)) {
       return Objection.ALARMS_UNKNOWN;

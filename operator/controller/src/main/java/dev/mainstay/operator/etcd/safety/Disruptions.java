@@ -6,10 +6,12 @@ import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.Placement;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +22,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disruptions {
   private final AddressSurvival addresses;
+  private final Supplier<ComponentHealth> components;
   private final Predicate<EtcdObservation> overdue;
   private volatile RecentRounds byCordons = RecentRounds.NONE;
   private volatile RecentRounds byGuard = RecentRounds.NONE;
   private volatile @Nullable GuardStatus guard;
 
-  public Disruptions(AddressSurvival addresses, Predicate<EtcdObservation> overdue) {
+  public Disruptions(
+      AddressSurvival addresses,
+      Supplier<ComponentHealth> components,
+      Predicate<EtcdObservation> overdue) {
     this.addresses = addresses;
+    this.components = components;
     this.overdue = overdue;
   }
 
@@ -61,7 +68,12 @@ public final class Disruptions {
 
   private Disruption judge(EtcdObservation seen, RecentRounds rounds, Set<String> leaving) {
     var rule =
-        new DisruptionRule(seen.view(), addresses, with(rounds, seen, leaving).steady(), leaving);
+        new DisruptionRule(
+            seen.view(),
+            addresses,
+            components.get(),
+            with(rounds, seen, leaving).steady(),
+            leaving);
     return forbidden(seen).orElseGet(() -> Disruption.of(seen.view(), rule));
   }
 
@@ -74,7 +86,7 @@ public final class Disruptions {
             () ->
                 DrainSafety.judged(
                     seen,
-                    new DisruptionRule(seen.view(), addresses, steady, gone),
+                    new DisruptionRule(seen.view(), addresses, components.get(), steady, gone),
                     addresses,
                     steady));
   }
@@ -100,7 +112,9 @@ public final class Disruptions {
 
   private RecentRounds with(RecentRounds rounds, EtcdObservation seen, Set<String> leaving) {
     return rounds.with(
-        seen.nanos(), () -> Evidence.of(seen.view(), addresses, leaving), seen.view().hold());
+        seen.nanos(),
+        () -> Evidence.of(seen.view(), addresses, components.get(), leaving),
+        seen.view().hold());
   }
 
   /** With the guard's nodes, so that no node is called safe while its drain would wait. */

@@ -41,7 +41,8 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
   /**
    * The answer for one node.
    *
-   * @param spare whether etcd's quorum is proven without it, and no virtual IP needs it
+   * @param spare whether etcd's quorum is proven without it, and no virtual IP or component needs
+   *     it
    * @param memberOut whether its member has been out, or removed, in all recent rounds
    */
   public record OfNode(
@@ -84,6 +85,7 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
         boolean spare =
             objection != Objection.QUORUM
                 && objection != Objection.UNMATCHED
+                && rule.onlyOn(node).isEmpty()
                 && addresses.doesWithout(node, rule.leaving());
         String message =
             Disruption.sentence(objection, List.of(ruling), seen.view(), rule)

@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Placement;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Truth;
 import java.util.Collection;
 import java.util.List;
@@ -21,14 +22,18 @@ import java.util.stream.Stream;
  * @param sound whether nothing forbade all disruptions, and alarms could be seen
  * @param links that worked. A voter that did not take part has none
  * @param leaving nodes that counted as gone at any time
- * @param spare nodes that the virtual IPs did not need
+ * @param spare nodes that neither a virtual IP nor scheduler or controller manager needed
  * @param out nodes whose member was out, also for its peers, or was removed
  */
 record Evidence(
     boolean sound, Set<Link> links, Set<String> leaving, Set<String> spare, Set<String> out) {
   static final Evidence NONE = new Evidence(false, Set.of(), Set.of(), Set.of(), Set.of());
 
-  static Evidence of(TopologyView view, AddressSurvival addresses, Set<String> leaving) {
+  static Evidence of(
+      TopologyView view,
+      AddressSurvival addresses,
+      ComponentHealth components,
+      Set<String> leaving) {
     var placement = Placement.of(view.latest(), addresses.nodes());
     return new Evidence(
         Disruption.forbidden(view).isEmpty() && alarmsSeen(view),
@@ -36,6 +41,7 @@ record Evidence(
         leaving,
         placement.nodes().stream()
             .filter(node -> addresses.ifLost(node, leaving).survives() == Truth.TRUE)
+            .filter(node -> components.onlyOn(node, leaving).isEmpty())
             .collect(Collectors.toSet()),
         placement.nodes().stream()
             .filter(node -> isOut(node, placement))

@@ -10,6 +10,7 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.cluster.PoolSettings;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ControlPlaneComponent;
 import dev.mainstay.operator.status.Layout;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcdCertificates folder with ca.crt, client.crt and client.key
  * @param etcdSecrets folder with one folder for each Secret that the chart names
  * @param etcdMetricsPort on which etcd serves its metrics without TLS
+ * @param componentPorts on which scheduler and controller manager answer health checks
  * @param backup null unless the chart allows backups
  * @param addressPools which Services get addresses
  * @param maintenance whether the chart allows changes of etcd: the drain guard and repairs
@@ -58,6 +60,7 @@ public record Settings(
     Path etcdCertificates,
     Path etcdSecrets,
     int etcdMetricsPort,
+    Map<ControlPlaneComponent, Integer> componentPorts,
     @Nullable BackupSettings backup,
     AddressPools addressPools,
     boolean maintenance) {
@@ -96,6 +99,11 @@ public record Settings(
             Path.of(env.getOrDefault("MAINSTAY_ETCD_CERT_DIR", "/run/mainstay/etcd")),
             Path.of(env.getOrDefault("MAINSTAY_ETCD_SECRETS_DIR", "/run/mainstay/etcd-secrets")),
             reader.port("MAINSTAY_ETCD_METRICS_PORT", 2381),
+            Map.of(
+                ControlPlaneComponent.SCHEDULER,
+                reader.port("MAINSTAY_SCHEDULER_PORT", 10259),
+                ControlPlaneComponent.CONTROLLER_MANAGER,
+                reader.port("MAINSTAY_CONTROLLER_MANAGER_PORT", 10257)),
             reader.backup(),
             reader.addressPools(),
             Boolean.parseBoolean(env.get("MAINSTAY_MAINTENANCE")));

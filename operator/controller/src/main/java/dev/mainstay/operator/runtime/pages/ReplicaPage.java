@@ -6,6 +6,8 @@ import dev.mainstay.operator.etcd.report.EtcdPage;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.status.CertificateReport;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.web.StatusView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,13 +25,16 @@ public record ReplicaPage(
     List<EndpointReport> endpoints,
     List<EtcdReport> etcd,
     PoolPage pools,
-    CertificateReport certificates) {
+    CertificateReport certificates,
+    Line components) {
 
   public String text() {
     return seenFrom()
         + "\n\n"
         + certificates.warning().map(warning -> warning + "\n\n").orElse("")
         + EndpointPage.of(endpoints, now)
+        + components.message().replace(". ", ".\n")
+        + "\n\n"
         + EtcdPage.of(etcd)
         + pools.text()
         + "\n"
@@ -38,8 +43,9 @@ public record ReplicaPage(
 
   /** The same for a browser. */
   public StatusView view() {
-    return StatusView.of(
-        seenFrom(), certificates.warning().orElse(""), endpoints, etcd, pools, now, text());
+    String down = components.truth() == Truth.FALSE ? components.message() : "";
+    String warning = (certificates.warning().orElse("") + " " + down).strip();
+    return StatusView.of(seenFrom(), warning, endpoints, etcd, pools, now, text());
   }
 
   private String seenFrom() {

@@ -11,6 +11,7 @@ import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.status.CertificateReport;
+import dev.mainstay.operator.status.ComponentHealth;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The content of a replica's pages. It comes from the probes, and needs no API server. */
 public record ReplicaReports(
@@ -28,6 +30,7 @@ public record ReplicaReports(
     EtcdMonitors etcd,
     KnownPools pools,
     Function<Instant, CertificateReport> certificates,
+    Supplier<ComponentHealth> components,
     BooleanSupplier apiReachable,
     BooleanSupplier leading) {
   public ReplicaPage page() {
@@ -41,7 +44,8 @@ public record ReplicaReports(
         endpoints,
         etcd.reports(),
         poolPage(endpoints),
-        certificates.apply(now));
+        certificates.apply(now),
+        components.get().line());
   }
 
   private List<EndpointReport> endpoints(Instant now) {
@@ -82,6 +86,7 @@ public record ReplicaReports(
     page.put("etcd", reports.getFirst());
     page.put("moreEtcd", reports.subList(1, reports.size()));
     page.put("certificates", certificates.apply(clock.instant()).read());
+    page.put("components", components.get().nodes());
     if (!pools.all().isEmpty()) {
       page.put("poolAddresses", poolPage(endpoints(clock.instant())).rows());
     }

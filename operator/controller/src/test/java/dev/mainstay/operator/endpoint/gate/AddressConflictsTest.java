@@ -15,6 +15,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Verdict;
 import java.util.Arrays;
 import java.util.List;
@@ -222,7 +223,7 @@ class AddressConflictsTest {
 
   private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
     return new Surroundings.Findings(
-        Map.of(), Map.of(), Map.of(), uses, Map.of(), CertificateDates.NONE);
+        Map.of(), Map.of(), Map.of(), uses, Map.of(), CertificateDates.NONE, ComponentHealth.NONE);
   }
 
   private static String text(Verdict verdict) {

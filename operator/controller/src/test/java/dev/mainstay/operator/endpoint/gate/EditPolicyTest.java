@@ -14,6 +14,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Allocation.Instance;
@@ -118,7 +119,13 @@ class EditPolicyTest {
         snapshot("", served ? BOTH : Set.of(FIRST))
             .surroundings(
                 new Surroundings.Findings(
-                    Map.of(), Map.of(), resolved, Map.of(), Map.of(), CertificateDates.NONE));
+                    Map.of(),
+                    Map.of(),
+                    resolved,
+                    Map.of(),
+                    Map.of(),
+                    CertificateDates.NONE,
+                    ComponentHealth.NONE));
     if (user.equals("kubelet")) {
       snapshot.report("cp-1", report(server));
     } else {

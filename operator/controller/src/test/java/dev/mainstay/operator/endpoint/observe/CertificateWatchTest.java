@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -107,7 +108,8 @@ class CertificateWatchTest {
   @Test
   void leaderAsksAtOnceWhenASilentServerIsBack() {
     // Given a clock that stands still
-    var surroundings = new Surroundings(Runnable::run, () -> 0, watch, endpoint -> {});
+    var surroundings =
+        new Surroundings(Runnable::run, () -> 0, watch, () -> ComponentHealth.NONE, endpoint -> {});
     answering = false;
     surroundings.look("main", question());
     answering = true;
@@ -151,7 +153,9 @@ class CertificateWatchTest {
   @Test
   void replicaThatLeadsAgainKnowsOfARenewalInBetween() throws Exception {
     // Given
-    var surroundings = new Surroundings(Runnable::run, nanos::get, watch, endpoint -> {});
+    var surroundings =
+        new Surroundings(
+            Runnable::run, nanos::get, watch, () -> ComponentHealth.NONE, endpoint -> {});
     surroundings.look("main", question());
     TestTls.show(tls, "server");
     Instant renewed = nextAnswer();

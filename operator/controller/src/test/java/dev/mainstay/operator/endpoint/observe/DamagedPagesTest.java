@@ -27,7 +27,8 @@ class DamagedPagesTest {
   @ValueSource(strings = {"null", "\"\"", "\"+1000000000-12-31T23:59:59Z\"", "-99999999999"})
   void pageWithAnyKeyOrValueReplacedIsRefusedOrComplete(String damage)
       throws ReflectiveOperationException {
-    for (String page : List.of(JsonPages.STATUS, JsonPages.OBSERVATIONS, JsonPages.CURES)) {
+    for (String page :
+        List.of(JsonPages.STATUS, JsonPages.OBSERVATIONS, JsonPages.CURES, JsonPages.COMPONENTS)) {
       for (Matcher text = TEXT.matcher(page); text.find(); ) {
         String damaged = page.substring(0, text.start()) + damage + page.substring(text.end());
 

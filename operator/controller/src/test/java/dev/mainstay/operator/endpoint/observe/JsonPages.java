@@ -43,6 +43,11 @@ final class JsonPages {
       "error":""}}}
       """;
 
+  static final String COMPONENTS =
+      """
+      {"node":"cp-2","states":{"SCHEDULER":"UP","CONTROLLER_MANAGER":"DOWN"}}
+      """;
+
   private static final ObjectMapper JSON =
       new ObjectMapper()
           .registerModule(new JavaTimeModule())
@@ -56,7 +61,8 @@ final class JsonPages {
     return Stream.of(
             new NodeReportReader(JSON).read(page),
             FETCHER.parsed(page, PeerTransitions.Observations.class),
-            FETCHER.parsed(page, CureNotes.Page.class))
+            FETCHER.parsed(page, CureNotes.Page.class),
+            FETCHER.parsed(page, ComponentWatch.Page.class))
         .<Object>flatMap(Optional::stream)
         .toList();
   }

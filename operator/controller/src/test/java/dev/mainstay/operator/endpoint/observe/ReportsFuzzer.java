@@ -16,6 +16,7 @@ public final class ReportsFuzzer {
         JsonPages.STATUS,
         JsonPages.OBSERVATIONS,
         JsonPages.CURES,
+        JsonPages.COMPONENTS,
         """
         mainstay-pool-report 1
         node name=n1 config=0123456789 ipvs=false problem=100+%25

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.status.ComponentHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ class SurroundingsTest {
           },
           nanos::get,
           new CertificateWatch(6443, served -> List.of(), nanos::get),
+          () -> ComponentHealth.NONE,
           endpoint -> {});
 
   /** Only monotonic time counts, so changes of the system clock have no effect. */

@@ -26,6 +26,7 @@ import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDate.Kind;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
@@ -249,7 +250,8 @@ final class ObservedCluster {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                new CertificateDates(dates, List.of())));
+                new CertificateDates(dates, List.of()),
+                ComponentHealth.NONE));
     return StatusFactory.status(
         snapshot.build(),
         new Outcome(plan, new Rendering(LB, keepalived), step, null),

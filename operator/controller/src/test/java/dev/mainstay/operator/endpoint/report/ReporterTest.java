@@ -22,6 +22,7 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.vrrp.rollout.Step;
@@ -225,7 +226,9 @@ class ReporterTest {
             .node("cp-1", ip("192.0.2.11"), false)
             .status(before)
             .at(time)
-            .surroundings(new Findings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), dates))
+            .surroundings(
+                new Findings(
+                    Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), dates, ComponentHealth.NONE))
             .build();
     return status(reporter.report(seen, memory, outcome(seen, new Step.Done())));
   }

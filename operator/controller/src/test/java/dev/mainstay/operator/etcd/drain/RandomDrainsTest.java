@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.status.ComponentSamples;
+import dev.mainstay.operator.status.ComponentState;
+import dev.mainstay.operator.status.ControlPlaneComponent;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 
@@ -14,18 +19,26 @@ class RandomDrainsTest {
   private static final int STEPS = 60;
 
   @RepeatedTest(24)
-  void noDrainCostsTheQuorumAndAllEndOnceTheClusterIsWell(RepetitionInfo seed) {
+  void noDrainCostsTheQuorumOrAComponentAndAllEndOnceTheClusterIsWell(RepetitionInfo seed) {
     // Given
     var random = new Random(seed.getCurrentRepetition() * 0x9E3779B97F4A7C15L);
     var cluster = DrainedCluster.of(List.of(3, 3, 4, 5).get(random.nextInt(4)));
     List<String> names = List.copyOf(cluster.nodes.keySet());
-    cluster.onDrained = node -> assertSafe(cluster, node);
+    cluster.onDrained =
+        node -> {
+          assertSafe(cluster, node);
+          assertComponentsStay(cluster, node);
+        };
 
     // When
     for (int i = 0; i < STEPS; i++) {
+      if (i % 10 == 0) {
+        cluster.prober.components = components(names, random);
+      }
       act(cluster, names.get(random.nextInt(names.size())), random);
       cluster.pass(random.nextInt(8) == 0 ? 36 : random.nextInt(5));
     }
+    cluster.prober.components = ComponentSamples.schedulers("UP ".repeat(names.size()).strip());
     names.forEach(cluster::boot);
     List.copyOf(cluster.drained).forEach(cluster::uncordon);
     cluster.pass(14);
@@ -67,7 +80,8 @@ class RandomDrainsTest {
   }
 
   private static boolean hasGuard(DrainedCluster cluster, String node) {
-    return cluster.objects.list().get(node).guard() != null;
+    NodeGuard objects = cluster.objects.list().get(node);
+    return objects != null && objects.guard() != null;
   }
 
   /** All drained nodes are switched off together, unless they have their guard again. */
@@ -85,6 +99,34 @@ class RandomDrainsTest {
           .as("voters after the drain of %s: %s", node, cluster.events)
           .hasSizeGreaterThan(cluster.nodes.size() / 2);
       assertThat(cluster.sim.leader()).as("leader").isNotEqualTo(DrainedCluster.index(node) + 1);
+    }
+  }
+
+  private static ComponentHealth components(List<String> names, Random random) {
+    List<String> states =
+        List.of("UP", "UP", "UP", "DOWN", "DOWN", "DOWN", "NEVER_ANSWERED", "UNKNOWN");
+    return ComponentSamples.of(
+        random.nextBoolean()
+            ? ControlPlaneComponent.SCHEDULER
+            : ControlPlaneComponent.CONTROLLER_MANAGER,
+        names.stream()
+            .map(_ -> states.get(random.nextInt(states.size())))
+            .collect(Collectors.joining(" ")));
+  }
+
+  private static void assertComponentsStay(DrainedCluster cluster, String node) {
+    var states = cluster.prober.components.nodes();
+    for (ControlPlaneComponent component : ControlPlaneComponent.values()) {
+      if (states.get(node).get(component) == ComponentState.UP) {
+        assertThat(states.keySet())
+            .filteredOn(
+                name ->
+                    !name.equals(node)
+                        && (!cluster.drained.contains(name) || hasGuard(cluster, name)))
+            .map(name -> states.get(name).get(component))
+            .as("%s after the drain of %s: %s", component, node, cluster.events)
+            .containsAnyOf(ComponentState.UP, ComponentState.UNKNOWN);
+      }
     }
   }
 }

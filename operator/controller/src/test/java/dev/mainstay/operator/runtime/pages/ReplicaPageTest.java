@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.CertificateReport;
+import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Layout;
 import java.io.IOException;
 import java.time.Instant;
@@ -44,7 +45,8 @@ class ReplicaPageTest {
                 List.of(endpoint),
                 List.of(etcd),
                 PoolPage.EMPTY,
-                new CertificateReport(CertificateDates.NONE, Layout.KUBEADM, NOW))
+                new CertificateReport(CertificateDates.NONE, Layout.KUBEADM, NOW),
+                ComponentHealth.NONE.line())
             .text();
 
     // Then

@@ -1,0 +1,47 @@
+package dev.mainstay.operator.training;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.mainstay.operator.etcd.client.TestTls;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+
+/** The health port of a scheduler or a controller manager. */
+public final class StandInHealthPort implements AutoCloseable {
+  public volatile int status = 200;
+  private final ServerSocket server;
+
+  public StandInHealthPort() throws IOException, GeneralSecurityException {
+    server = TestTls.server().getServerSocketFactory().createServerSocket();
+    server.bind(new InetSocketAddress("127.0.0.1", 0));
+    Thread.ofPlatform().daemon().name("health-port").start(this::serve);
+  }
+
+  public String port() {
+    return String.valueOf(server.getLocalPort());
+  }
+
+  private void serve() {
+    while (!server.isClosed()) {
+      try (Socket client = server.accept()) {
+        client.setSoTimeout(10_000);
+        String request =
+            new BufferedReader(new InputStreamReader(client.getInputStream(), US_ASCII)).readLine();
+        int code = "GET /healthz HTTP/1.1".equals(request) ? status : 403;
+        client.getOutputStream().write(("HTTP/1.1 " + code + " \r\n\r\n").getBytes(US_ASCII));
+      } catch (IOException e) {
+        // The client has left, or the server was closed.
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}
