@@ -60,6 +60,7 @@ class DrainLoopTest {
       loop.eventually(
           () -> assertThat(guard(loop).at("/permit/step").asText()).isEqualTo("Released"));
       assertThat(loop.names(PODS)).doesNotContain(GUARD);
+      loop.eventually(() -> assertThat(loop.names(BUDGETS)).hasSize(2).doesNotContain(GUARD));
       assertThat(guard(loop).at("/permit/nodeUID").asText()).startsWith("uid-");
       assertThat(guard(loop).at("/leaderMoves/0/term").asInt()).isEqualTo(7);
       loop.eventually(

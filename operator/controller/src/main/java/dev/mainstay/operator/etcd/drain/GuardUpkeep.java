@@ -42,15 +42,18 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
     return facts.safety().nodes().containsKey(node) && !tooFewNodes() && (started() || known());
   }
 
+  /** A released node has no objects, so only the status tells a new leader of it. */
   private boolean kept(String node) {
-    return facts.withObjects().contains(node)
+    return (facts.withObjects().contains(node) || Disruptions.gone(facts.before()).contains(node))
         && (!facts.safety().observed() || !timers.lasted(Kind.NOT_NEEDED, node, KEEP_UNNEEDED));
   }
 
   private boolean started() {
-    return !facts.withObjects().isEmpty()
-        || !facts.before().guarded().isEmpty()
-        || !facts.before().unguarded().isEmpty();
+    return !facts.withObjects().isEmpty() || recorded();
+  }
+
+  private boolean recorded() {
+    return !facts.before().guarded().isEmpty() || !facts.before().unguarded().isEmpty();
   }
 
   /** Where the answer is never known, a guard would hold every drain for ever. */
@@ -64,13 +67,24 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
         .filter(name -> nodes.stream().noneMatch(node -> node.name().equals(name)))
         .forEach(name -> changes.add(new RemoveObjects(name)));
     for (GuardedNode node : nodes) {
-      if (!node.complete()
-          && mayCreate(node, nodes)
-          && timers.due(Kind.REPAIRED, node.name(), RETRY)) {
+      if (!mayCreate(node, nodes)) {
+        if (hasLeftovers(node)) {
+          changes.add(new RemoveObjects(node.name()));
+        }
+      } else if (!node.complete() && timers.due(Kind.REPAIRED, node.name(), RETRY)) {
         changes.addAll(repair(node));
       }
     }
     return changes;
+  }
+
+  /**
+   * A budget without its pod fires kube-prometheus' alert KubePdbNotEnoughHealthyPods. On a dead
+   * node, a detector that was evicted with a grace period never ends, and the drain waits for it.
+   */
+  private boolean hasLeftovers(GuardedNode node) {
+    PodState guard = node.pod(Role.GUARD);
+    return facts.withObjects().contains(node.name()) && (guard == null || ended(guard));
   }
 
   /**
@@ -81,8 +95,10 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
     if (!node.state().cordoned()) {
       return true;
     }
+    // If the status was lost, a node without objects may be a released one.
     boolean first =
         !node.objects().budget()
+            && (recorded() || facts.withObjects().isEmpty())
             && !facts.before().guarded().contains(node.name())
             && !facts.before().unguarded().contains(node.name());
     return (first && all.stream().allMatch(other -> other.state().cordoned()))

@@ -195,6 +195,11 @@ final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
     return node.charAt(node.length() - 1) - '1';
   }
 
+  DrainedCluster loseStatus() {
+    stored = null;
+    return this;
+  }
+
   GuardStatus status() {
     return stored.drainGuard();
   }

@@ -136,4 +136,45 @@ class GuardUpkeepTest {
 
     assertThat(step.status().message()).contains("maintenance.enabled=true");
   }
+
+  @Test
+  void budgetGoesWithTheGuardAndReturnsWithIt() {
+    var cluster = DrainedCluster.of(3).drain("cp-2").pass(10);
+
+    assertThat(cluster.objects.list()).containsOnlyKeys("cp-1", "cp-3");
+    assertThat(cluster.uncordon("cp-2").pass(4).status().guarded()).contains("cp-2");
+  }
+
+  @Test
+  void budgetGoesAlsoIfTheUserDeletesTheGuard() {
+    var cluster = DrainedCluster.of(3).drain("cp-2").deleteGuard("cp-2");
+
+    assertThat(cluster.pass(2).objects.list()).containsOnlyKeys("cp-1", "cp-3");
+  }
+
+  @Test
+  void terminatingDetectorOfADeadNodeIsRemoved() {
+    var cluster = DrainedCluster.of(3).switchOff("cp-2").pass(60).cordon("cp-2");
+
+    cluster.objects.leaveDetectorTerminating("cp-2");
+
+    assertThat(cluster.pass(10).objects.list()).containsOnlyKeys("cp-1", "cp-3");
+  }
+
+  @Test
+  void newLeaderKeepsThePermitOfANodeWithoutObjects() {
+    var cluster = DrainedCluster.of(3).drain("cp-2").pass(10);
+
+    var step = cluster.newOperator().plan(cluster.topology(), Optional.empty());
+
+    assertThat(step.status().permit()).isNotNull().isEqualTo(cluster.status().permit());
+    assertThat(step.status().gone()).isEqualTo(cluster.status().gone());
+  }
+
+  @Test
+  void releasedNodeGetsNoGuardWhenTheStatusIsLost() {
+    var cluster = DrainedCluster.of(3).cordon("cp-1", "cp-3").drain("cp-2").pass(10);
+
+    assertThat(cluster.loseStatus().pass(10).status().unguarded()).containsExactly("cp-2");
+  }
 }

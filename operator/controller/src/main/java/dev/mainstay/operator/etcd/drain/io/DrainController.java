@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.operator.etcd.drain.DrainFacts;
 import dev.mainstay.operator.etcd.drain.DrainPlan;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Release;
+import dev.mainstay.operator.etcd.drain.DrainPlan.RemoveObjects;
 import dev.mainstay.operator.etcd.drain.DrainPlanner;
 import dev.mainstay.operator.etcd.drain.DrainReason;
 import dev.mainstay.operator.etcd.drain.DrainReport;
@@ -102,7 +103,7 @@ public final class DrainController implements DrainGuard {
       return new Step<>(
           plan.status(),
           List.of(),
-          plan.changes().stream().anyMatch(Release.class::isInstance),
+          plan.changes().stream().anyMatch(c -> c instanceof Release || c instanceof RemoveObjects),
           again(plan.status()),
           () -> carryOut(topology, plan));
     } catch (KubernetesClientException e) {

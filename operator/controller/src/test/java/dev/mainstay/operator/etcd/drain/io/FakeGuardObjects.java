@@ -37,6 +37,12 @@ public final class FakeGuardObjects implements GuardObjects {
     watchers.forEach(Runnable::run);
   }
 
+  /** Evicts the detector with a grace period, which no kubelet ends. */
+  public void leaveDetectorTerminating(String node) {
+    pods.computeIfPresent(
+        Role.DETECTOR.podName(node), (_, pod) -> new PodState(pod.uid(), pod.phase(), true));
+  }
+
   /** Refuses new objects with this message. An empty one ends that. */
   public void refuse(String message) {
     refusal = Optional.of(message).filter(text -> !text.isEmpty());
