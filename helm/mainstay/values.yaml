@@ -57,6 +57,11 @@ serviceGuard:
   # cut the nodes off from the API. See docs/security.md.
   enabled: false
 
+deletionGuard:
+  # Refuses to delete the release's namespace, which would remove the virtual IPs. The policy stays after
+  # helm uninstall, and when you turn this off. See docs/install.md.
+  enabled: false
+
 addressPools:
   # Lets an AddressPool give addresses to Services of type LoadBalancer. The operator may then read all
   # Services and write their status. See docs/services.md.
