@@ -172,7 +172,7 @@ case $1 in
     ;;
   test-tools) side_by_side store_and_checks prometheus old_nft ;;
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;
-  browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
+  ansible | browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
   kube-vip | peers | service-peers)
     build_with_go mainstay/lab-kube-vip:dev kube-vip
     [[ $1 != peers ]] || build mainstay/lab-kubeadm-document:dev kubeadm-document

@@ -13,6 +13,7 @@
 #   flux    Flux's source, kustomize and Helm controllers from their Go modules, and a Git server (for make e2e-all)
 #   neighbours  Flannel, CoreDNS, and nodes with firewalld (for make e2e-all)
 #   etcd-previous  etcd of the minor version before the nodes', on top of nodes and alone with etcdctl (for make e2e-all)
+#   ansible Ansible with kubernetes.core, for the play that reboots nodes (for make e2e-all)
 #   browser Chromium, for the status page (for make e2e-all)
 #   helm4   Helm 4, as e2e/target/bin/helm4 (for make e2e-all)
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
@@ -26,7 +27,7 @@ set -euo pipefail
 case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
   images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
-  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | browser | helm4 | kubernetes | kubernetes-previous | vm)
+  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | ansible | browser | helm4 | kubernetes | kubernetes-previous | vm)
     bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@"
     ;;
   all)

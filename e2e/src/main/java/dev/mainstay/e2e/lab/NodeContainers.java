@@ -145,6 +145,18 @@ final class NodeContainers {
         .getId();
   }
 
+  /** Creates a stopped container with Ansible. {@link #find} does not return it. */
+  static String createAnsible(String cluster) {
+    return LabDocker.client()
+        .createContainerCmd("mainstay/lab-ansible:dev")
+        .withName(networkName(cluster) + "-ansible")
+        .withEntrypoint("sleep", "3600")
+        .withLabels(ownerLabels(cluster, false))
+        .withHostConfig(HostConfig.newHostConfig().withNetworkMode(networkName(cluster)))
+        .exec()
+        .getId();
+  }
+
   /** Creates a stopped container with Prometheus. {@link #find} does not return it. */
   static String createPrometheus(String cluster, String address) {
     return LabDocker.client()

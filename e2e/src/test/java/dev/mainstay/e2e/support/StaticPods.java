@@ -23,8 +23,7 @@ public final class StaticPods {
   /** Restarts the program with more flags, and waits until the node's API server is ready. */
   public static void addFlags(
       KubeadmCluster cluster, LabNode node, String program, String... flags) {
-    String script = "set -- " + program + " " + String.join(" ", flags) + "\n" + ADD_FLAGS;
-    cluster.exec(node, "bash", "-ec", script).orThrow(program + " on " + node.name());
+    writeFlags(cluster, node, program, flags);
     Waiting.until(
         program + " runs with " + flags[0] + " on " + node.name(),
         LONG,
@@ -32,6 +31,22 @@ public final class StaticPods {
         () ->
             !cluster.faults().processes(node, "^" + program + " .*" + flags[0]).isEmpty()
                 && isReady(cluster, node));
+  }
+
+  /** Only changes the manifest, so it also takes flags with which the program cannot start. */
+  public static void writeFlags(
+      KubeadmCluster cluster, LabNode node, String program, String... flags) {
+    String script = "set -- " + program + " " + String.join(" ", flags) + "\n" + ADD_FLAGS;
+    cluster.exec(node, "bash", "-ec", script).orThrow(program + " on " + node.name());
+  }
+
+  /** Does not wait for the restart. */
+  public static void removeFlag(KubeadmCluster cluster, LabNode node, String program, String flag) {
+    String script =
+        "cd /etc/kubernetes; grep -vFe $1 manifests/$0.yaml >$0.yaml; mv $0.yaml manifests/";
+    cluster
+        .exec(node, "bash", "-ec", script, program, flag)
+        .orThrow(program + " on " + node.name());
   }
 
   public static void awaitReady(KubeadmCluster cluster, LabNode node) {
