@@ -38,21 +38,28 @@ class RandomDrainsTest {
       act(cluster, names.get(random.nextInt(names.size())), random);
       cluster.pass(random.nextInt(8) == 0 ? 36 : random.nextInt(5));
     }
-    cluster.prober.components = ComponentSamples.schedulers("UP ".repeat(names.size()).strip());
     names.forEach(cluster::boot);
     List.copyOf(cluster.drained).forEach(cluster::uncordon);
     cluster.pass(14);
     names.forEach(node -> drainIfGuarded(cluster, node));
-    for (int i = 0; i < 8 * names.size() && !cluster.draining.isEmpty(); i++) {
-      List.copyOf(cluster.pass(10).drained)
-          .forEach(node -> cluster.switchOff(node).pass(4).boot(node).uncordon(node));
-    }
+    // Now that etcd is well, only the components can hold a drain.
+    cluster.prober.components = components(names, random);
+    rebootDrainedNodes(cluster, 4 * names.size());
+    cluster.prober.components = ComponentSamples.schedulers("UP ".repeat(names.size()).strip());
+    rebootDrainedNodes(cluster, 8 * names.size());
 
     // Then
     assertThat(cluster.draining).as("%s", cluster.status()).isEmpty();
     assertThat(cluster.events)
         .filteredOn(event -> event.contains("NodeReleased"))
         .hasSizeGreaterThan(1);
+  }
+
+  private static void rebootDrainedNodes(DrainedCluster cluster, int rounds) {
+    for (int i = 0; i < rounds && !cluster.draining.isEmpty(); i++) {
+      List.copyOf(cluster.pass(10).drained)
+          .forEach(node -> cluster.switchOff(node).pass(4).boot(node).uncordon(node));
+    }
   }
 
   private static void act(DrainedCluster cluster, String node, Random random) {
