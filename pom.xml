@@ -31,6 +31,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <!-- make verify lowers this: its JVMs end before the optimising compiler has paid off. -->
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
 
     <!-- The newest operator-framework that resolves. In 5.3 and 5.4, the filter for own writes also drops others'. -->
     <josdk.version>5.2.3</josdk.version>
@@ -318,7 +320,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
           <forkedProcessTimeoutInSeconds>3000</forkedProcessTimeoutInSeconds>
           <trimStackTrace>true</trimStackTrace>
         </configuration>

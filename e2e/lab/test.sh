@@ -29,7 +29,8 @@ tests() {
 
 verify() {
   tests verify "format, linters and tests without Docker" \
-    bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons "$@"
+    bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons \
+    -Dseeds.part=first -Dtest.jit=-XX:TieredStopAtLevel=1 "$@"
 }
 
 # A second cluster would take the CPU that the tests need to see a failover in time.
@@ -73,6 +74,7 @@ else
   [[ $mode == --verified ]] || verify
   # All is compiled now, but Maven's incremental check would compile it again.
   MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
-  tests daemons "tests with real daemons" bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons
+  tests daemons "tests with real daemons, and the other seeds" \
+    bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons,seeded -Dseeds.part=rest
   tests story "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi

@@ -173,7 +173,7 @@
         <configuration>
           <argLine>
             -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED
-            -XX:+UseSerialGC -Xms512m
+            -XX:+UseSerialGC -Xms512m -XX:ReservedCodeCacheSize=240m ${test.jit}
             -Djdk.virtualThreadScheduler.parallelism=16
             -Djava.util.concurrent.ForkJoinPool.common.parallelism=16
             -Dkeystore.pkcs12.keyPbeIterationCount=1

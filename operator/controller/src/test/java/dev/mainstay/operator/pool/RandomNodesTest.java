@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.plan.ServicePods;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -15,8 +16,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** In a cluster of 16, nodes die and return, pods move, leaders change, and agents lag. */
 class RandomNodesTest {
@@ -29,12 +28,7 @@ class RandomNodesTest {
   private final Map<String, Instant> deadSince = new HashMap<>();
   private final Map<String, PoolConfig> running = new HashMap<>();
 
-  static IntStream seeds() {
-    return IntStream.range(0, 5);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeded(value = 5, from = 0)
   void nodesLeaveSinglyAndForACauseAndThePoolConverges(int seed) {
     // Given
     var random = new Random(seed);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.testing.Seeded;
 import dev.mainstay.operator.token.StatusToken.Phase;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +12,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,10 +47,10 @@ class StatusTokenTest {
    * Nodes and readers see a new Secret late. As long as the delay is shorter than a phase, every
    * reader must be accepted.
    */
-  @RepeatedTest(20)
-  void delayedReaderIsAcceptedByDelayedNode(RepetitionInfo info) {
+  @Seeded(20)
+  void delayedReaderIsAcceptedByDelayedNode(int seed) {
     // Given
-    var random = new Random(info.getCurrentRepetition());
+    var random = new Random(seed);
     Duration nodeLag = Duration.ofSeconds(random.nextInt(600));
     Duration readerLag = Duration.ofSeconds(random.nextInt(3600));
     List<StatusToken> history = new java.util.ArrayList<>();
@@ -67,9 +66,7 @@ class StatusTokenTest {
       // Then
       StatusToken node = at(history, now.minus(nodeLag));
       StatusToken reader = at(history, now.minus(readerLag));
-      assertThat(node.accepts("Bearer " + reader.token()))
-          .as("seed %s at %s", info.getCurrentRepetition(), now)
-          .isTrue();
+      assertThat(node.accepts("Bearer " + reader.token())).as("seed %s at %s", seed, now).isTrue();
     }
     assertThat(history).hasSizeGreaterThan(8);
   }

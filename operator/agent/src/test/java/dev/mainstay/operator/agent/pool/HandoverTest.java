@@ -8,6 +8,7 @@ import dev.mainstay.operator.protocol.pool.Impairment;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.ServicePort;
+import dev.mainstay.operator.testing.Seeded;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** An address leaves an impaired node if another is better. All times are simulated. */
 class HandoverTest {
@@ -294,8 +294,7 @@ class HandoverTest {
     assertThat(net.node("a").isReleased()).isEqualTo(holder.equals("a"));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Seeded(8)
   void afterRandomFaultsTheAddressRestsOnOneOfTheBestNodes(int seed) throws IOException {
     // Given
     var random = new Random(seed);

@@ -3,13 +3,12 @@ package dev.mainstay.operator.backup.folder;
 import static java.time.temporal.ChronoUnit.DAYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** The backups of one node over weeks. The number of a repetition is its seed. */
@@ -53,9 +52,9 @@ class RandomMonthsTest {
     assertThat(stored).doesNotContainAnyElementsOf(spared);
   }
 
-  @RepeatedTest(5)
-  void eachDayAndEachClusterOfTheWeekHasABackup(RepetitionInfo run) {
-    var random = new Random(run.getCurrentRepetition());
+  @Seeded(5)
+  void eachDayAndEachClusterOfTheWeekHasABackup(int seed) {
+    var random = new Random(seed);
     for (int i = 0; i < 60; i++) {
       // Given a pause, or a restore
       now = now.plus(Duration.ofHours(random.nextInt(8) == 0 ? random.nextInt(300) : 0));
@@ -77,9 +76,9 @@ class RandomMonthsTest {
     }
   }
 
-  @RepeatedTest(10)
-  void backupTakenLastSurvivesAnything(RepetitionInfo run) {
-    var random = new Random(run.getCurrentRepetition());
+  @Seeded(10)
+  void backupTakenLastSurvivesAnything(int seed) {
+    var random = new Random(seed);
     takeRegular(1);
     for (int i = 0; i < 30 * PER_DAY; i++) {
       // Given

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.DAYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
+import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,9 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two clusters write to one folder for months, with pauses, clock jumps and restores. */
 class SharedBucketTest {
@@ -31,12 +29,7 @@ class SharedBucketTest {
   private final TreeMap<Instant, Map<String, ObjectName>> daily = new TreeMap<>();
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-  static IntStream seeds() {
-    return IntStream.range(0, 12);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeded(value = 12, from = 0)
   void eachClusterKeepsItsNewestBackupAndItsDailyCopies(int seed) {
     var random = new Random(seed);
     for (int step = 0; step < 400; step++) {

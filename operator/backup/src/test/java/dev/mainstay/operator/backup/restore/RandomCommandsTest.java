@@ -3,20 +3,18 @@ package dev.mainstay.operator.backup.restore;
 import static dev.mainstay.operator.backup.restore.MockNode.MONTHS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.testing.Seeded;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands, interruptions and pauses after a restore. {@code -Dseeds=100} tries more. */
 @EnabledOnOs(OS.LINUX)
@@ -37,12 +35,7 @@ class RandomCommandsTest {
 
   private final List<String> log = new ArrayList<>();
 
-  static IntStream seeds() {
-    return IntStream.rangeClosed(1, Integer.getInteger("seeds", 2));
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeded(2)
   void noDataIsLostOrReplacedWithoutConsent(int seed, @TempDir Path folder) throws Exception {
     // Given
     var random = new SplittableRandom(seed);

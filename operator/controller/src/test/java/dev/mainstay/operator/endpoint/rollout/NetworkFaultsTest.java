@@ -8,12 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.testing.Seeded;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,10 +24,10 @@ class NetworkFaultsTest {
   private static final String KUBE_VIP = "KubeVip";
 
   /** Network 0 always works, so the spec can be served. */
-  @RepeatedTest(25)
-  void rollOutEndsWhateverHappensToTheOtherNetworks(RepetitionInfo info) {
+  @Seeded(25)
+  void rollOutEndsWhateverHappensToTheOtherNetworks(int seed) {
     // Given
-    var random = new Random(info.getCurrentRepetition() * 7919L);
+    var random = new Random(seed * 7919L);
     var cluster = new NetworkedCluster(provider(random), 2 + random.nextInt(3), 3);
     NetworkedNodes nodes = cluster.nodes;
     for (int network = 0; network < nodes.networks; network++) {
@@ -55,7 +54,7 @@ class NetworkFaultsTest {
 
     // Then
     assertThatCode(() -> assertRollsOut(cluster))
-        .as("seed %d: pulled %s, split %s", info.getCurrentRepetition(), nodes.pulled, nodes.split)
+        .as("seed %d: pulled %s, split %s", seed, nodes.pulled, nodes.split)
         .doesNotThrowAnyException();
   }
 

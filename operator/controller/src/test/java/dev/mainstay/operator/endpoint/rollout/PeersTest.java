@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.testing.Seeded;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Apply;
@@ -21,8 +22,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -253,9 +252,9 @@ class PeersTest {
     assertThat(cluster.run()).containsExactly(new Done());
   }
 
-  @RepeatedTest(40)
-  void membersKnowEachOtherDuringRandomChanges(RepetitionInfo info) {
-    var random = new Random(info.getCurrentRepetition());
+  @Seeded(40)
+  void membersKnowEachOtherDuringRandomChanges(int seed) {
+    var random = new Random(seed);
     for (int round = 0; round < 12; round++) {
       String node = String.valueOf((char) ('a' + random.nextInt(6)));
       if (cluster.candidates.contains(node) && cluster.candidates.size() > 1) {

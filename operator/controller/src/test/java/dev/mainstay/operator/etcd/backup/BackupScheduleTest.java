@@ -9,13 +9,12 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -162,10 +161,10 @@ class BackupScheduleTest {
         .noneMatch(t -> t.startsWith("Backup"));
   }
 
-  @RepeatedTest(20)
-  void operatorMayBeKilledAtAnyStep(RepetitionInfo run) {
+  @Seeded(20)
+  void operatorMayBeKilledAtAnyStep(int seed) {
     // Given
-    var random = new Random(run.getCurrentRepetition());
+    var random = new Random(seed);
     cluster.withStore("bucket").pods.takeFailure =
         new BackupFailure(BackupFailure.Cause.SAVE_FAILED, "no");
 
@@ -178,7 +177,7 @@ class BackupScheduleTest {
 
     // Then: each failure was counted once
     assertThat(cluster.status().failure().count() + (cluster.status().runningOn() == null ? 0 : 1))
-        .as("seed %d", run.getCurrentRepetition())
+        .as("seed %d", seed)
         .isEqualTo(cluster.pods.backups().size());
     assertThat(cluster.status().last()).isNull();
   }

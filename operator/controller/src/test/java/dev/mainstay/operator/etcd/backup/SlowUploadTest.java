@@ -2,12 +2,11 @@ package dev.mainstay.operator.etcd.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** Backups on the nodes go on while an earlier one is still being sent. */
@@ -52,15 +51,15 @@ class SlowUploadTest {
     assertThat(cluster.warnings).isEmpty();
   }
 
-  @RepeatedTest(10)
-  void laterRequestsAreAnsweredOnceThoughTheOperatorIsKilled(RepetitionInfo run) {
+  @Seeded(10)
+  void laterRequestsAreAnsweredOnceThoughTheOperatorIsKilled(int seed) {
     // Given
-    var random = new Random(run.getCurrentRepetition());
+    var random = new Random(seed);
 
     // When
     for (int i = 0; i < 70; i++) {
       cluster.request = i < 20 ? "second" : "third";
-      cluster.pods.slowUpload = i < 20 + run.getCurrentRepetition();
+      cluster.pods.slowUpload = i < 20 + seed;
       cluster.killedBeforeWrite = i < 60 && random.nextInt(3) == 0;
       cluster.killedAfterWrite = i < 60 && random.nextInt(3) == 0;
       cluster.step();

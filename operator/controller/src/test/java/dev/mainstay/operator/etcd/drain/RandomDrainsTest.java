@@ -8,20 +8,19 @@ import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.ComponentSamples;
 import dev.mainstay.operator.status.ComponentState;
 import dev.mainstay.operator.status.ControlPlaneComponent;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /** Random orders of drains, faults and returns, judged by the real state of the simulation. */
 class RandomDrainsTest {
   private static final int STEPS = 60;
 
-  @RepeatedTest(24)
-  void noDrainCostsTheQuorumOrAComponentAndAllEndOnceTheClusterIsWell(RepetitionInfo seed) {
+  @Seeded(24)
+  void noDrainCostsTheQuorumOrAComponentAndAllEndOnceTheClusterIsWell(int seed) {
     // Given
-    var random = new Random(seed.getCurrentRepetition() * 0x9E3779B97F4A7C15L);
+    var random = new Random(seed * 0x9E3779B97F4A7C15L);
     var cluster = DrainedCluster.of(List.of(3, 3, 4, 5).get(random.nextInt(4)));
     List<String> names = List.copyOf(cluster.nodes.keySet());
     cluster.onDrained =

@@ -6,11 +6,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.IfLost;
 import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
 
 /**
  * Tests every cluster of 1 to 7 voters. Each voter is up, hidden from us, rejecting our
@@ -20,15 +19,16 @@ class ToleranceNeverTooHighTest {
   private static final List<Fate> FATES =
       List.of(Fate.UP, Fate.HIDDEN, Fate.REJECTING, Fate.DOWN, Fate.ISOLATED, Fate.UNSTARTED);
 
-  @TestFactory
-  List<DynamicTest> publishedNumbersHoldInEveryCluster() {
-    return IntStream.rangeClosed(1, 7)
-        .mapToObj(n -> DynamicTest.dynamicTest(n + " voters", () -> everyClusterOf(n)))
-        .toList();
+  /** Has no factor in common with the number of fates, so each slice has all fates everywhere. */
+  private static final int SLICES = 25;
+
+  @Seeded(value = SLICES, from = 0)
+  void publishedNumbersHoldInEveryCluster(int slice) {
+    IntStream.rangeClosed(1, 7).forEach(voters -> everyClusterOf(voters, slice));
   }
 
-  private static void everyClusterOf(int voters) {
-    for (int code = 0; code < Math.pow(FATES.size(), voters); code++) {
+  private static void everyClusterOf(int voters, int slice) {
+    for (int code = slice; code < Math.pow(FATES.size(), voters); code += SLICES) {
       List<Fate> fates = new ArrayList<>();
       for (int i = 0, rest = code; i < voters; i++, rest /= FATES.size()) {
         fates.add(FATES.get(rest % FATES.size()));

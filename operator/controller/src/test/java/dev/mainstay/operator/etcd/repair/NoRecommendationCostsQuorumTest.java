@@ -7,10 +7,9 @@ import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.repair.SimulatedRounds.Fate;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /** In no state of a cluster may a recommended command lose the quorum or a living member. */
 class NoRecommendationCostsQuorumTest {
@@ -19,10 +18,10 @@ class NoRecommendationCostsQuorumTest {
       List.of(
           Failure.TIMEOUT, Failure.REFUSED, Failure.CREDENTIALS_REJECTED, Failure.SERVER_UNTRUSTED);
 
-  @RepeatedTest(300)
-  void recommendedCommandsKeepQuorum(RepetitionInfo round) {
+  @Seeded(300)
+  void recommendedCommandsKeepQuorum(int seed) {
     // Given
-    var random = new Random(round.getCurrentRepetition());
+    var random = new Random(seed);
     List<Fate> all = List.of(Fate.values());
     Fate[] fates = new Fate[1 + random.nextInt(7)];
     for (int i = 0; i < fates.length; i++) {
@@ -58,14 +57,12 @@ class NoRecommendationCostsQuorumTest {
         boolean silent = action.type() == ActionType.Defragment && target.fate == Fate.UP;
         long left = voterLess ? voters - 1 : voters;
         assertThat(up - (silent ? 1 : 0))
-            .as("seed %d: %s in %s", round.getCurrentRepetition(), action, List.of(fates))
+            .as("seed %d: %s in %s", seed, action, List.of(fates))
             .isGreaterThanOrEqualTo(left / 2 + 1);
         if (voterLess || action.type() == ActionType.EvictLearner) {
           boolean onNode = target.hasOtherNode || (target.hasNode && !cluster.external);
           assertThat(List.of(target.runs(), onNode, !cluster.metrics))
-              .as(
-                  "seed %d: runs, has a Node, peers unknown; %s",
-                  round.getCurrentRepetition(), action)
+              .as("seed %d: runs, has a Node, peers unknown; %s", seed, action)
               .containsOnly(false);
         }
       }

@@ -7,13 +7,12 @@ import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.operator.etcd.SimulatedProber;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /**
  * Takes each listed node out of a random cluster, and holds an election by raft's rule: a voter
@@ -23,12 +22,12 @@ class ListedNodeLeavesALeaderTest {
   private static final int CLUSTERS = 25;
   private static final int ELECTIONS = 30;
 
-  @RepeatedTest(12)
-  void leaderCanBeElectedWithoutAnyListedNode(RepetitionInfo repetition) {
+  @Seeded(12)
+  void leaderCanBeElectedWithoutAnyListedNode(int run) {
     int listed = 0;
     for (int i = 0; i < CLUSTERS; i++) {
       // Given
-      long seed = (long) repetition.getCurrentRepetition() * CLUSTERS + i;
+      long seed = (long) run * CLUSTERS + i;
       var cluster = new Cluster(seed);
 
       // When

@@ -7,15 +7,14 @@ import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds after any creation, edit or deletion of a Service or a pool. */
@@ -24,12 +23,7 @@ class RandomEditsTest {
 
   private final SimulatedPools sim = new SimulatedPools();
 
-  static IntStream seeds() {
-    return IntStream.range(0, 15);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeded(value = 15, from = 0)
   void addressesStayWithTheirServicesAndAreNeverGivenTwice(int seed) {
     // Given
     var random = new Random(seed);

@@ -8,6 +8,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Pools with more addresses than instances. The nodes are also in 10.0.0.0/16 and 2001:db8::/64.
@@ -211,8 +211,7 @@ class LargeRangeTest {
     assertThat(sim.settle().outcome("late")).isEqualTo("Assigned 10.0.2.0");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2})
+  @Seeded(value = 3, from = 0)
   void noEditChangesTheInstanceOfAnAddressInUse(int seed) {
     var random = new Random(seed);
     List<String> ranges =

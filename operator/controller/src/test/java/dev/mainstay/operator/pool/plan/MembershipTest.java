@@ -7,6 +7,7 @@ import dev.mainstay.operator.pool.PoolSurroundings;
 import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
+import dev.mainstay.operator.testing.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,6 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes join, leave and die, and each gets the stored configuration at a time of its own. */
 class MembershipTest {
@@ -34,12 +33,7 @@ class MembershipTest {
   /** By node, the index of the one that it runs. */
   private final Map<String, Integer> running = new TreeMap<>();
 
-  static IntStream seeds() {
-    return IntStream.range(0, 15);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Seeded(value = 15, from = 0)
   void speakersAlwaysKnowEachOtherAndThePoolConverges(int seed) {
     // Given
     var random = new Random(seed);

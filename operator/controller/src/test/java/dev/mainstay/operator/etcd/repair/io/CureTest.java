@@ -10,6 +10,7 @@ import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.repair.nospace.Cure;
+import dev.mainstay.operator.testing.Seeded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -236,10 +235,10 @@ class CureTest {
   }
 
   /** {@link FullEtcd} checks each call. */
-  @RepeatedTest(24)
-  void randomFaultsCauseNoHarmAndTheCureEndsAfterThem(RepetitionInfo seed) {
+  @Seeded(24)
+  void randomFaultsCauseNoHarmAndTheCureEndsAfterThem(int seed) {
     // Given
-    var random = new Random(seed.getCurrentRepetition() * 0x9E3779B97F4A7C15L);
+    var random = new Random(seed * 0x9E3779B97F4A7C15L);
     etcd.dataMib = random.nextInt(60, 100);
     etcd.slow = true;
 
