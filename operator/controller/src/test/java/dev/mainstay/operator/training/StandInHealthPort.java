@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.client.TestTls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,7 +19,7 @@ public final class StandInHealthPort implements AutoCloseable {
 
   public StandInHealthPort() throws IOException, GeneralSecurityException {
     server = TestTls.server().getServerSocketFactory().createServerSocket();
-    server.bind(new InetSocketAddress("127.0.0.1", 0));
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     Thread.ofPlatform().daemon().name("health-port").start(this::serve);
   }
 
