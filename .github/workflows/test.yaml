@@ -16,7 +16,7 @@ jobs:
     - uses: actions/checkout@v4
     - uses: ./.github/actions/prepare-runner
     - run: bash .ci/run
-    - if: failure()
+    - if: failure() || cancelled()
       uses: actions/upload-artifact@v4
       with:
         name: failures

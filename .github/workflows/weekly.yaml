@@ -36,7 +36,7 @@ jobs:
     - run: make e2e-all PART="$PART"
       env:
         PART: ${{ matrix.part }}
-    - if: failure()
+    - if: failure() || cancelled()
       uses: actions/upload-artifact@v4
       with:
         name: failures-${{ matrix.part }}

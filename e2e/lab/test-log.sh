@@ -19,13 +19,13 @@ show_progress() {
   done
 }
 
-# The failed tests with their messages. Without any, the errors of the build, or else the end of the log.
+# The failed tests with their messages, and the errors of the build. Without any, the end of the log.
 #   failures LOG
 failures() {
   local found
-  found=$(awk '/\[ERROR\] (Failures|Errors): *$/ {listed = 1} /Tests run: / {listed = 0}
-    /\[ERROR\]/ {lines = 0} listed && ++lines <= 15' "$1")
-  [[ -n $found ]] || found=$(grep -E '\[ERROR\] +[^ ]|\[WARNING\] .*\.java:' "$1" || tail -n 30 "$1")
+  found=$(awk '/\[(INFO|WARNING|ERROR)\]/ {left = 0} /\[ERROR\] +[^ ]|\[WARNING\] .*\.java:/ {left = 15}
+    /<<< (FAILURE|ERROR)!|\[Help [0-9]|[Rr]e-run Maven/ && !/Failed to execute/ {left = 0} left-- > 0' "$1")
+  [[ -n $found ]] || found=$(tail -n 30 "$1")
   sed -n 1,100p <<<"$found" | cut -c1-400
 }
 

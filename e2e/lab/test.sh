@@ -75,6 +75,7 @@ else
   # All is compiled now, but Maven's incremental check would compile it again.
   MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
   tests daemons "tests with real daemons, and the other seeds" \
-    bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons,seeded -Dseeds.part=rest
+    bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons,seeded -Dseeds.part=rest \
+    -Dsurefire.reportNameSuffix=rest
   tests story "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi

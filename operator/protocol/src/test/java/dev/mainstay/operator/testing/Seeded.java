@@ -16,7 +16,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Runs a slow property once for each seed. {@code make verify} takes the first fifth of the seeds,
- * and {@code make test} goes on with the rest. {@code -Dseeds=100} changes their number.
+ * and {@code make test} goes on with the rest. {@code -Dseeds=100} raises their number.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -35,7 +35,7 @@ public @interface Seeded {
     public Stream<Arguments> provideArguments(
         ParameterDeclarations parameters, ExtensionContext context) {
       Seeded seeded = context.getRequiredTestMethod().getAnnotation(Seeded.class);
-      int count = Integer.getInteger("seeds", seeded.value());
+      int count = Math.max(seeded.value(), Integer.getInteger("seeds", 0));
       int first = Math.ceilDiv(count, 5);
       String part = System.getProperty("seeds.part", "all");
       return IntStream.range(part.equals("rest") ? first : 0, part.equals("first") ? first : count)
