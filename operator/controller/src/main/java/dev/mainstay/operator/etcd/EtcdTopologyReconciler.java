@@ -12,6 +12,8 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.etcd.report.StatusFactory;
+import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Resync;
@@ -22,6 +24,8 @@ import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.kube.UnreadableReporter;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Timestamps;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -34,6 +38,7 @@ import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +68,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
   private static final Duration RESYNC = Duration.ofSeconds(10);
+  private static final String STEP_FAILED = "A request of the operator failed, and is tried again:";
 
   private final EtcdSource source;
   private final BackupController backups;
@@ -72,8 +78,11 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final EventRecorder events;
   private final UnknownAnnotations annotations;
   private final Clock clock;
+  private final Map<String, ReadyNote> failedSteps = new ConcurrentHashMap<>();
 
-  /** Names whose last reconcile failed. JOSDK counts no attempts while new events arrive. */
+  /**
+   * Names that failed after their last status. JOSDK counts no attempts while new events arrive.
+   */
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
   public EtcdTopologyReconciler(
@@ -114,7 +123,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   }
 
   /**
-   * Observes, plans, writes the status, and only then acts.
+   * Observes, plans, writes the status, and acts. Only a backup pod starts before the write.
    *
    * @param writer writes the status of the object that it gets; returns false if the topology has
    *     changed since it was read
@@ -135,10 +144,23 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       return again(StatusWriter.AFTER_CONFLICT);
     }
 
-    plan.act(topology, events);
     failing.remove(name);
+    act(topology, plan);
     Duration rest = seen.isEmpty() ? FIRST_ROUNDS : untilHeartbeat(write ? plan.status() : before);
     return again(plan.again().orElse(rest));
+  }
+
+  /** After a failed step the status is still true, so the next one only gets a warning. */
+  private void act(EtcdTopology topology, Plan plan) {
+    String name = topology.getMetadata().getName();
+    try {
+      plan.act(topology, events);
+      failedSteps.remove(name);
+    } catch (RuntimeException e) {
+      String cause = Excerpt.cut(RootCause.of(e), 512);
+      failedSteps.put(name, new ReadyNote(EtcdReason.RECONCILE_FAILED, STEP_FAILED, cause));
+      throw e;
+    }
   }
 
   /** A single failure is not reported, because requests also fail during each election of etcd. */
@@ -148,10 +170,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     boolean repeated = !failing.add(topology.getMetadata().getName());
     // An interrupt says that this replica no longer leads.
     if (repeated && !Thread.currentThread().isInterrupted()) {
-      var reporter = new StaleStatusReporter(context.getClient(), events, clock);
-      // It is read again, because a step may have failed after the status was written.
-      Optional.ofNullable(context.getClient().resource(topology).get())
-          .ifPresent(current -> reporter.failed(current, error));
+      new StaleStatusReporter(context.getClient(), events, clock).failed(topology, error);
     }
     return ErrorStatusUpdateControl.noStatusUpdate();
   }
@@ -167,7 +186,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     var repair = repairs.plan(topology, drain.status());
     var recovery = recoveryFiles.plan(seen.map(s -> s.view().latest().nodes()).orElse(List.of()));
     status = factory.withBackups(status, backup.status(), topology.getMetadata().getGeneration());
-    return Plan.of(status.withRepairs(repair.status()), List.of(drain, repair, backup, recovery));
+    var steps = List.of(drain, repair, backup, recovery, Step.warning(failedSteps.get(name)));
+    return Plan.of(status.withRepairs(repair.status()), List.copyOf(steps));
   }
 
   private EtcdTopologyStatus status(

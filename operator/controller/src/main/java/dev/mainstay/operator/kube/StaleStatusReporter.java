@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells on a resource that its status is not kept up to date. Generations and {@code probe.time}
- * stay, because nothing was checked.
+ * Tells on a resource that its status is not kept up to date. {@code probe.time} stays, because
+ * nothing was checked.
  */
 public record StaleStatusReporter(KubernetesClient client, EventRecorder events, Clock clock) {
   /** As for an endpoint, a status outlives failed reconciles for this long. */

@@ -29,7 +29,7 @@ final class Session implements AutoCloseable {
   /** The informers send their first events before the constructor of Informers returns. */
   private volatile boolean listed;
 
-  private final LeaderElection leadership;
+  private final LeaderElection election;
 
   Session(
       KubernetesClient client,
@@ -45,7 +45,7 @@ final class Session implements AutoCloseable {
     this.informers = new Informers(client, settings.namespace(), this::changed);
     listed = true;
     changed();
-    this.leadership =
+    this.election =
         new LeaderElection(
             client,
             settings,
@@ -60,19 +60,19 @@ final class Session implements AutoCloseable {
   }
 
   boolean leading() {
-    return leadership.leading();
+    return election.leading();
   }
 
   /** Returns when the server or the lease is lost, or {@code ending} says so. */
   void watch(BooleanSupplier ending) throws InterruptedException {
-    while (!ending.getAsBoolean() && !leadership.lost()) {
+    while (!ending.getAsBoolean() && !election.lost()) {
       Thread.sleep(PAUSE_MILLIS);
     }
   }
 
   @Override
   public void close() {
-    leadership.close();
+    election.close();
     informers.close();
     LOG.atInfo().addKeyValue("name", client.getMasterUrl()).log("API session closed");
   }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator writes for an EtcdTopology with three members. */
@@ -50,10 +51,11 @@ class EtcdLoopTest {
     assertThat(loop.conditions(TOPOLOGIES)).containsEntry("Ready", "True Healthy");
   }
 
-  @Test
-  void repeatedFailureShowsOnTheResourceUntilAReconcileSucceeds() {
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 1"})
+  void repeatedFailureShowsOnTheResourceUntilAReconcileSucceeds(int failures, int reports) {
     // Given
-    var _ = loop.refuse(2, "PATCH", "etcdtopologies", 403);
+    var _ = loop.refuse(failures, "PATCH", "etcdtopologies", 403);
 
     // When
     loop.start();
@@ -61,12 +63,12 @@ class EtcdLoopTest {
     // Then
     loop.awaitCondition(TOPOLOGIES, "Ready", "True Healthy");
     assertThat(loop.versions(TOPOLOGIES, "main"))
-        .anySatisfy(
-            version -> {
-              assertThat(OperatorLoop.conditions(version))
-                  .containsEntry("Ready", "False ReconcileFailed");
-              assertThat(version.toString()).contains(Refusal.MESSAGE);
-            });
+        .filteredOn(version -> version.toString().contains(Refusal.MESSAGE))
+        .hasSize(reports)
+        .allSatisfy(
+            v ->
+                assertThat(OperatorLoop.conditions(v))
+                    .containsEntry("Ready", "False ReconcileFailed"));
     assertThat(loop.conditions(TOPOLOGIES).toString()).doesNotContain("ReconcileFailed");
   }
 

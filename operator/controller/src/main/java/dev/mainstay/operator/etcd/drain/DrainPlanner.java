@@ -240,7 +240,7 @@ public final class DrainPlanner {
     Set<String> gone = DrainFacts.gone(facts.before(), facts.nodes());
     List<String> queue = oldestDrainFirst().reversed().stream().map(GuardedNode::name).toList();
     return safety.view().latest().findings().stream()
-        .filter(f -> Successors.mayLead(safety.view(), f))
+        .filter(f -> Successors.forDrain(f, safety.view()))
         .filter(f -> !f.title().equals(leaving) && !gone.contains(f.title()))
         .min(
             Comparator.comparingInt((Finding f) -> queue.indexOf(f.title()))

@@ -49,7 +49,7 @@ final class EtcdMonitor {
   private final PageReporter reporter;
   private final MeterRegistry metrics;
   private volatile MonitorConfig watch;
-  private volatile RepairMemory actions = RepairMemory.NONE;
+  private volatile RepairMemory repairMemory = RepairMemory.NONE;
   private volatile Recovery recovery = Recovery.NONE;
 
   EtcdMonitor(
@@ -79,7 +79,7 @@ final class EtcdMonitor {
             view -> SpacePlanner.plan(targets(), view).map(plan -> plan.withNote(cure.progress())));
     factory.disruptions().recorded(first.guard());
     prober.listen(factory::observed);
-    prober.listen(seen -> actions = RepairMemory.next(actions, situation(seen, seen.time())));
+    prober.listen(seen -> repairMemory = RepairMemory.next(repairMemory, facts(seen, seen.time())));
     prober.listen(this::remember);
     prober.listen(seen -> cure.observed(seen.view().latest().alarmed(Alarm.Kind.NOSPACE)));
   }
@@ -130,7 +130,7 @@ final class EtcdMonitor {
   Optional<Rounds> rounds() {
     return prober
         .latest()
-        .map(seen -> new Rounds(situation(seen, with.clock().instant()), actions));
+        .map(seen -> new Rounds(facts(seen, with.clock().instant()), repairMemory));
   }
 
   private void resume(StateFile.Kept kept) {
@@ -158,7 +158,7 @@ final class EtcdMonitor {
    * them, so a new leader can answer at once.
    */
   private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
-    RepairMemory known = actions;
+    RepairMemory known = repairMemory;
     RepairStatus repairs = watch.repairs();
     return Recommender.withoutOwnRemovals(
         status
@@ -167,12 +167,12 @@ final class EtcdMonitor {
             .withBackup(watch.backup(), status.conditions())
             .withAdvice(
                 watch.recommend()
-                    ? Recommender.plan(situation(seen, with.clock().instant()), known)
+                    ? Recommender.plan(facts(seen, with.clock().instant()), known)
                     : null,
                 recovery.published(targets(), seen.view()).orElse(null)));
   }
 
-  private EtcdFacts situation(EtcdObservation seen, Instant at) {
+  private EtcdFacts facts(EtcdObservation seen, Instant at) {
     MonitorConfig now = watch;
     return new EtcdFacts(
         at,

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,11 +124,9 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
     if (leader == null) {
       return Stream.empty();
     }
-    Predicate<MemberStatus> keepsUp = status -> Successors.keepsUpNow(leader, status);
     return seen.findings().stream()
-        .filter(f -> Successors.mayLead(seen.view(), f))
         .filter(f -> !seen.isCordoned(f) && f.member().id() != leader.memberId())
-        .filter(f -> memory.status(f.member().id()).filter(keepsUp).isPresent())
+        .filter(f -> Successors.forRepair(f, memory.statuses(), leader.appliedIndex()))
         .sorted(Comparator.comparing(Finding::title));
   }
 

@@ -5,18 +5,22 @@ import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import java.util.Map;
 
 /** Which members may become etcd's next leader. Each feature has its own order among them. */
 public final class Successors {
   private Successors() {}
 
-  /** Whether a voter takes part, and has not been behind for longer than a moment. */
-  public static boolean mayLead(TopologyView view, Finding member) {
-    return member.vote() == Finding.Vote.PARTICIPATING && view.lag(member) == RaftLag.Current;
+  /** Somebody waits for a drain, so the member may be behind for a moment. */
+  public static boolean forDrain(Finding member, TopologyView view) {
+    return EtcdFacts.participates(member) && view.lag(member) == RaftLag.Current;
   }
 
-  /** Repairs ask this too. Unlike a drain, nobody waits for them, so they allow no such moment. */
-  public static boolean keepsUpNow(MemberStatus leader, MemberStatus member) {
-    return leader.appliedIndex() - member.appliedIndex() <= Rules.RAFT_LAG;
+  /** A repair can wait, so the member's last status must be within the same limit. */
+  public static boolean forRepair(Finding member, Map<Long, MemberStatus> last, long leaderIndex) {
+    MemberStatus own = last.get(member.member().id());
+    return EtcdFacts.participates(member)
+        && own != null
+        && leaderIndex - own.appliedIndex() <= Rules.RAFT_LAG;
   }
 }

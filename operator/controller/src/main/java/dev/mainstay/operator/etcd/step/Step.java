@@ -29,4 +29,8 @@ public record Step<S>(
   public static <S> Step<S> only(@Nullable S status) {
     return of(status, null, () -> {});
   }
+
+  public static Step<Void> warning(@Nullable ReadyNote note) {
+    return new Step<>(null, note == null ? List.of() : List.of(note), false, null, () -> {});
+  }
 }

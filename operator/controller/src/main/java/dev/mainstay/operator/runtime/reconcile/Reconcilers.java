@@ -41,7 +41,7 @@ public final class Reconcilers implements AutoCloseable {
    * Returns when every cache is filled. If the thread is interrupted before that, everything is
    * stopped and an IllegalStateException is thrown.
    *
-   * @param definitions checked now and every hour
+   * @param crds checked now and every hour
    * @param startPools gives nothing while address pools are turned off
    * @param metrics gets durations and errors
    */
@@ -51,7 +51,7 @@ public final class Reconcilers implements AutoCloseable {
       EtcdTopologyReconciler etcd,
       DrainGuard drains,
       TokenSecret token,
-      CrdCheck definitions,
+      CrdCheck crds,
       Supplier<Optional<PoolLoop>> startPools,
       Metrics metrics) {
     operator =
@@ -83,7 +83,7 @@ public final class Reconcilers implements AutoCloseable {
     pools = startPools.get();
     upkeep =
         List.of(
-            new PeriodicTask("definitions", Duration.ZERO, () -> CRD_CHECKS, definitions::check),
+            new PeriodicTask("definitions", Duration.ZERO, () -> CRD_CHECKS, crds::check),
             new PeriodicTask("other replicas", ROUND, endpoint.peers()::refresh),
             new PeriodicTask(
                 "nodes", ROUND, () -> endpoint.nodes().warnOfOversized(endpoint.events())),

@@ -46,7 +46,7 @@ final class BackedUpCluster implements EventRecorder {
 
   boolean killedAfterWrite;
   boolean sameProcess;
-  private @Nullable BackupController backups;
+  private @Nullable EtcdTopologyReconciler reconciler;
 
   BackedUpCluster withStore(String secret) {
     spec = new BackupSpec(15, 8, new BackupSpec.Offsite(new EtcdTopologySpec.SecretRef(secret)), 7);
@@ -70,8 +70,8 @@ final class BackedUpCluster implements EventRecorder {
     topology.getMetadata().setUid("0123456789");
     topology.getMetadata().setAnnotations(request == null ? null : Map.of(Labels.BACKUP, request));
     topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, false, spec));
-    if (backups == null || !sameProcess) {
-      backups =
+    if (reconciler == null || !sameProcess) {
+      var backups =
           new BackupController(
               settings,
               List.of(),
@@ -82,17 +82,17 @@ final class BackedUpCluster implements EventRecorder {
               new ObjectMapper(),
               prober.time,
               new UnwrittenStatus());
+      reconciler =
+          new EtcdTopologyReconciler(
+              prober,
+              backups,
+              (_, _) -> Step.only(guard),
+              RepairedCluster.withoutRounds(),
+              new RecoveryFileProblems(_ -> Optional.empty(), Runnable::run, prober.time::nanos),
+              this,
+              prober.time);
     }
-    var _ =
-        new EtcdTopologyReconciler(
-                prober,
-                backups,
-                (_, _) -> Step.only(guard),
-                RepairedCluster.withoutRounds(),
-                new RecoveryFileProblems(_ -> Optional.empty(), Runnable::run, prober.time::nanos),
-                this,
-                prober.time)
-            .reconcile(topology, this::write);
+    var _ = reconciler.reconcile(topology, this::write);
   }
 
   private boolean write(EtcdTopology carrier) {

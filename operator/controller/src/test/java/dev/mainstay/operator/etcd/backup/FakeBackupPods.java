@@ -32,6 +32,7 @@ public final class FakeBackupPods implements BackupPods {
   @Nullable Pod pod;
   @Nullable Pod second;
   boolean slowUpload;
+  boolean refusesDeletion;
   boolean refusesPriority;
   List<String> fullNodes = List.of();
   List<String> shortenedNodes = List.of();
@@ -159,6 +160,9 @@ public final class FakeBackupPods implements BackupPods {
 
   @Override
   public void delete(Pod old) {
+    if (refusesDeletion) {
+      throw new IllegalStateException("a webhook denies it");
+    }
     put(old.getMetadata().getName(), null);
   }
 

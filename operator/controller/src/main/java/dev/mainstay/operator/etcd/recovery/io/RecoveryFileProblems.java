@@ -53,8 +53,7 @@ public final class RecoveryFileProblems {
         "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
             .formatted(
                 String.join(", ", failing), failing.getFirst(), known.get(failing.getFirst()));
-    var note = new ReadyNote(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, "");
-    return new Step<>(null, List.of(note), false, null, () -> {});
+    return Step.warning(new ReadyNote(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, ""));
   }
 
   private void ask(NodeFact node) {
