@@ -48,7 +48,7 @@ class AgentTest {
             machine,
             new ConfigFolder(vip, "cp-1"),
             new HostFiles(folder.resolve("accepted"), folder.resolve("kubelet.conf")),
-            new SourceWatch(machine));
+            new SourceWatch(machine, _ -> {}));
   }
 
   private void tell(String name, int generation) throws IOException {

@@ -15,10 +15,6 @@ public enum Truth {
     this.text = text;
   }
 
-  public static Truth of(boolean value) {
-    return value ? TRUE : FALSE;
-  }
-
   /** As written in {@code status.conditions[].status}. */
   public String text() {
     return text;

@@ -41,7 +41,13 @@ public final class SimulatedProber implements EtcdSource {
     this.sim = sim;
     this.factory =
         new StatusFactory(
-            time, time::nanos, STALE_AFTER, new Addresses(), () -> components, observer);
+            time,
+            time::nanos,
+            STALE_AFTER,
+            new Addresses(),
+            () -> components,
+            observer,
+            (_, status) -> status);
   }
 
   /** Asks the current value of {@link #addresses}, which tests may change. */

@@ -28,10 +28,6 @@ public final class SourceWatch {
   private final SourceLoss loss = new SourceLoss();
   private boolean excluded;
 
-  public SourceWatch(Host machine) {
-    this(machine, links -> {});
-  }
-
   /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
   public SourceWatch(Host machine, Consumer<List<Link>> listener) {
     this.listener = listener;

@@ -19,7 +19,8 @@ class ReleasedAgentMetricsTest {
     // Given
     Machine machine = new FakeNode().machine(run);
     var connections =
-        new DeadConnections(machine, new HeldAddresses(machine), new SourceWatch(machine), 9430);
+        new DeadConnections(
+            machine, new HeldAddresses(machine), new SourceWatch(machine, _ -> {}), 9430);
 
     // When
     String page = new Figures("dev").text() + connections.metrics();

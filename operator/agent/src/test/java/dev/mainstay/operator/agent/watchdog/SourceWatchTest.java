@@ -18,7 +18,7 @@ class SourceWatchTest {
 
   @BeforeEach
   void setUp() throws IOException {
-    watch = new SourceWatch(node.machine(run));
+    watch = new SourceWatch(node.machine(run), _ -> {});
     keepalived().activate(run);
     watch.observe(node.links());
   }

@@ -88,11 +88,9 @@ public final class FailoverHistory {
   public static List<Failover> entries(@Nullable FailoverStatus status) {
     return status == null || status.history() == null
         ? List.of()
-        : status.history().stream().filter(FailoverHistory::hasTime).toList();
-  }
-
-  private static boolean hasTime(Failover entry) {
-    return Timestamps.parse(entry.at()).isPresent();
+        : status.history().stream()
+            .filter(move -> Timestamps.parse(move.at()).isPresent())
+            .toList();
   }
 
   /**

@@ -47,7 +47,8 @@ public final class EtcdMonitors implements EtcdSource, DrainClient, RepairClient
             with.staleAfter(),
             with.addresses(),
             with.components(),
-            with.observer());
+            with.observer(),
+            (_, status) -> status);
     this.noTopology = new PageReporter(Optional::empty, unwatched, view -> Optional.empty());
   }
 

@@ -206,7 +206,7 @@ public final class EtcdMetrics {
     if (!tags.equals(memberTags)) {
       memberTags = tags;
       members.register(rows(seen, EtcdMetrics::value), true);
-      certificates.register(rows(seen, EtcdMetrics::certificateSeconds), true);
+      certificates.register(rows(seen, member -> seconds(member.certNotAfter())), true);
       latencies.forEach((kind, gauge) -> gauge.register(latencyRows(seen, kind), true));
     }
   }
@@ -235,18 +235,12 @@ public final class EtcdMetrics {
   }
 
   private double member(String id, ToDoubleFunction<MemberStatus> value) {
-    List<MemberStatus> all = status().members();
-    return all == null
-        ? Double.NaN
-        : all.stream()
-            .filter(m -> m.id().equals(id))
-            .mapToDouble(value)
-            .findFirst()
-            .orElse(Double.NaN);
-  }
-
-  private static double certificateSeconds(MemberStatus member) {
-    return seconds(member.certNotAfter());
+    return Stream.ofNullable(status().members())
+        .flatMap(List::stream)
+        .filter(m -> m.id().equals(id))
+        .mapToDouble(value)
+        .findFirst()
+        .orElse(Double.NaN);
   }
 
   private static double value(MemberStatus member) {

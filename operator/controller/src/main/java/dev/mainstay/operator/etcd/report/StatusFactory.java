@@ -55,17 +55,6 @@ public final class StatusFactory {
   private final String observer;
   private final BiFunction<EtcdObservation, EtcdTopologyStatus, EtcdTopologyStatus> advice;
 
-  /** A factory whose statuses contain no recommended actions and no recovery plan. */
-  public StatusFactory(
-      Clock clock,
-      LongSupplier nanos,
-      Duration staleAfter,
-      AddressSurvival addresses,
-      Supplier<ComponentHealth> components,
-      String observer) {
-    this(clock, nanos, staleAfter, addresses, components, observer, (seen, status) -> status);
-  }
-
   /**
    * Creates a factory.
    *

@@ -42,7 +42,7 @@ class ClusterUseTest {
             ADDRESSES, 6443, 6443, List.of(new NamedServer("kube-system/kube-proxy", server)), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.of(uses));
+    assertThat(line.truth()).isEqualTo(uses ? Truth.TRUE : Truth.FALSE);
     assertThat(line.message()).contains("ConfigMap kube-system/kube-proxy");
     assertThat(line.message().contains("pod network")).isEqualTo(uses);
   }
