@@ -37,6 +37,7 @@ class AdviceLoopTest {
           EndpointReason.CERTIFICATE_EXPIRING,
           EndpointReason.CERTIFICATE_EXPIRED,
           EndpointReason.AUTHORITY_EXPIRING,
+          EndpointReason.COMPONENT_DOWN,
           EndpointReason.OTHER_SERVER_NAMED,
           EndpointReason.ANONYMOUS_ACCESS_OFF,
           EndpointReason.HEALTH_CHECK_FORBIDDEN,
