@@ -24,7 +24,7 @@ show_progress() {
 failures() {
   local found
   found=$(awk '/\[(INFO|WARNING|ERROR)\]/ {left = 0} /\[ERROR\] +[^ ]|\[WARNING\] .*\.java:/ {left = 15}
-    /<<< (FAILURE|ERROR)!|\[Help [0-9]|[Rr]e-run Maven/ && !/Failed to execute/ {left = 0} left-- > 0' "$1")
+    /<<< (FAILURE|ERROR)!|\[Help [0-9]|[Rr]e-run Maven|See dump|For more inf|resume the build|mvn <args>/ && !/Failed to execute/ {left = 0} left-- > 0' "$1")
   [[ -n $found ]] || found=$(tail -n 30 "$1")
   sed -n 1,100p <<<"$found" | cut -c1-400
 }
@@ -38,8 +38,8 @@ logged() {
   show_progress "$log" &
   progress=$!
   "${@:2}" >>"$log" 2>&1 || status=$?
-  kill "$progress"
-  wait "$progress" 2>/dev/null || true
+  # After another signal, a job that has only just started would run this script's traps.
+  { kill -s KILL "$progress" && wait "$progress"; } 2>/dev/null || true
   sed -nE '/^NOTE |^SKIPPED |^[A-Za-z0-9]+ skipped: /p; s/.*Skipped: ([1-9][0-9]*), .* in (.*)/SKIPPED \1 in \2/p' "$log" >&2
   ((status == 0)) || failures "$log" >&2
   say "$(count_tests "$log"); log: $log"
