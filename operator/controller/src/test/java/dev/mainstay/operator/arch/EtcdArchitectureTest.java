@@ -10,7 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The plan of the package etcd, as docs/code-map.md draws it. */
+/** The plan of the package etcd, as docs/dev/code-map.md draws it. */
 @AnalyzeClasses(
     packages = "dev.mainstay.operator.etcd",
     importOptions = ImportOption.DoNotIncludeTests.class)

@@ -17,7 +17,7 @@ class CodeMapTest {
   @Test
   void mapNamesOnlyWhatExists() throws IOException {
     // Given
-    String map = Links.read(Path.of("../../docs/code-map.md"));
+    String map = Links.read(Path.of("../../docs/dev/code-map.md"));
     List<String> named = FOLDER_OR_CLASS.matcher(map).results().map(m -> m.group(1)).toList();
 
     // When

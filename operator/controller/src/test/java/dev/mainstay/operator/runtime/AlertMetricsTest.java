@@ -74,8 +74,8 @@ class AlertMetricsTest {
   void metricsInAlertsAndDocsExist() throws Exception {
     // Given
     List<String> lines = new ArrayList<>(rules());
-    try (var pages = Files.newDirectoryStream(Path.of("../../docs"), "*.md")) {
-      for (Path doc : pages) {
+    try (var pages = Files.walk(Path.of("../../docs"))) {
+      for (Path doc : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
         // These two pages also have names of the node agent. The next test checks metrics.md.
         if (!doc.endsWith("metrics.md") && !doc.endsWith("agent.md")) {
           lines.addAll(Files.readAllLines(doc));
