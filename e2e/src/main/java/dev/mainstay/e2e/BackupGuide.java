@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Backups and restores in a lab cluster, with the commands of {@code docs/backup.md}. */
+/** Backups and restores in a lab cluster, with the commands of the manual. */
 public final class BackupGuide {
   /** What a person types when the script asks for the cluster's name. */
   public static final String ANSWER = "exec <<<lab\n";
@@ -20,11 +20,13 @@ public final class BackupGuide {
   private final Mainstay mainstay;
   private final KubeadmCluster cluster;
   private final Guide guide;
+  private final Guide restorePage;
 
   public BackupGuide(Mainstay mainstay) {
     this.mainstay = mainstay;
     this.cluster = mainstay.cluster();
     this.guide = new Guide("backup.md", cluster);
+    this.restorePage = new Guide("restore.md", cluster);
   }
 
   /** Turns backups on, and waits until every node has the script. */
@@ -70,7 +72,7 @@ public final class BackupGuide {
 
   /** Returns what the script prints about the backups on a node. */
   public String look(LabNode node) {
-    return guide.run(guide.block("See what is here"), node);
+    return guide.run(restorePage.block("See what is here"), node);
   }
 
   /** Empties the data folder of every member. The kubelets start them again. */
@@ -88,15 +90,15 @@ public final class BackupGuide {
 
   /** The same with the backup of this name. Empty text means the newest one. */
   public String restoreOn(LabNode node, String backup) {
-    others(node).forEach(other -> guide.run(guide.block("On each other node"), other));
-    String restore = guide.block("On the node with the backup").strip() + " " + backup;
+    others(node).forEach(other -> guide.run(restorePage.block("On each other node"), other));
+    String restore = restorePage.block("On the node with the backup").strip() + " " + backup;
     return guide.run(ANSWER + restore, node);
   }
 
   /** Makes the other nodes voters again. */
   public void rejoin(LabNode first) {
     String commands =
-        guide.block("On each other node, one after the other").replace("cp-2", first.name());
+        restorePage.block("On each other node, one after the other").replace("cp-2", first.name());
     others(first).forEach(other -> guide.run(commands, other));
   }
 

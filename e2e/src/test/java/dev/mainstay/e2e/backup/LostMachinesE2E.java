@@ -72,7 +72,7 @@ class LostMachinesE2E {
 
     // When
     for (String step : List.of("fetch", "restore", "Nodes")) {
-      first.follow("offsite-restore.md", "On the first new machine: " + step);
+      first.follow("restore.md", "On the first new machine: " + step);
     }
     first.follow("replace-node.md", "Register a control-plane Node again, as root on its machine");
     String fetched = first.run("cat " + ENCRYPTION_FILE) + "\n";
@@ -113,15 +113,15 @@ class LostMachinesE2E {
   private static void assertRehearsalIsCutOff(NewMachine spare, Backup backup) {
     // Given
     giveKubeadmTheEncryptionFlag(spare.cluster());
-    spare.follow("offsite-restore.md", "Fetch a chosen backup", "NAME=" + backup.name());
-    assertThatThrownBy(() -> spare.follow("backup.md", "On the spare machine"))
+    spare.follow("restore.md", "Fetch a chosen backup", "NAME=" + backup.name());
+    assertThatThrownBy(() -> spare.follow("restore.md", "On the spare machine"))
         .isInstanceOf(LabException.class);
     spare.run("test ! -e /sys/class/net/rehearsal");
     // The lab would set its routes again after kubeadm init.
     spare.run("ip link set eth0 down; : >/etc/lab/gateway");
 
     // When
-    spare.follow("backup.md", "On the spare machine");
+    spare.follow("restore.md", "On the spare machine");
 
     // Then
     assertThat(spare.run(READ_SECRET)).isEqualTo("kept");
@@ -131,13 +131,13 @@ class LostMachinesE2E {
 
   private static void assertFailedUpgradeIsTakenBack(NewMachine machine) {
     // Given
-    machine.follow("backup.md", "Before the upgrade, on each control-plane node");
+    machine.follow("restore.md", "Before the upgrade, on each control-plane node");
     machine.run("kubectl delete secret before");
     machine.run("sed -i '/ image:/s/$/-missing/' /etc/kubernetes/manifests/*.yaml");
 
     // When
-    machine.follow("backup.md", "To go back, on each control-plane node");
-    machine.follow("backup.md", "To go back, on the node with the backup");
+    machine.follow("restore.md", "To go back, on each control-plane node");
+    machine.follow("restore.md", "To go back, on the node with the backup");
 
     // Then
     assertThat(machine.run(READ_SECRET)).isEqualTo("kept");

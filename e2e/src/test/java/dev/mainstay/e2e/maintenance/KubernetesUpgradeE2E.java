@@ -95,10 +95,10 @@ class KubernetesUpgradeE2E {
     // Given
     awaitVersions("v1.33.", "3.5.");
     LabNode worker = cluster.nodes().getLast();
-    var backupPage = new Guide("backup.md", cluster);
+    var restorePage = new Guide("restore.md", cluster);
     var _ = backups.takeNow();
     for (LabNode node : cluster.controlPlaneNodes()) {
-      var _ = guide.run(backupPage.block("Before the upgrade, on each control-plane node"), node);
+      var _ = guide.run(restorePage.block("Before the upgrade, on each control-plane node"), node);
     }
     try (var softly = new AutoCloseableSoftAssertions();
         var load =
