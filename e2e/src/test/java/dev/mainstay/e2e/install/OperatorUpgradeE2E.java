@@ -223,7 +223,7 @@ class OperatorUpgradeE2E {
   }
 
   private static void goBack() {
-    var guide = new Guide("install.md", cluster);
+    var guide = new Guide("upgrade.md", cluster);
     var _ = guide.run(guide.block("Before you go back"), cluster.liveControlPlaneNode());
     var _ = previous.install(cluster);
   }
