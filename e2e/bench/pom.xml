@@ -11,7 +11,7 @@
   </parent>
   <artifactId>mainstay-bench</artifactId>
   <name>Mainstay benchmarks</name>
-  <description>Measures Mainstay and its peers in the lab, and writes docs/benchmarks.md.</description>
+  <description>Measures Mainstay and its peers in the lab, and writes the tables of docs/benchmarks.md.</description>
 
   <dependencies>
     <dependency>

@@ -6,6 +6,7 @@ import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.bench.result.BackupSection;
+import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.clients.SteadyWrites;
 import dev.mainstay.e2e.lab.Etcdctl;
@@ -13,9 +14,6 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +57,7 @@ public final class BackupBenchMain {
   private BackupBenchMain() {}
 
   /** The argument is the number of backups with 100 MB, by default 30. Exit code 2 for others. */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) {
     if (args.length > 1 || (args.length == 1 && !args[0].matches("[1-9][0-9]{0,2}"))) {
       System.err.println("BackupBenchMain [BACKUPS, 1 to 999]");
       System.exit(2);
@@ -73,16 +71,15 @@ public final class BackupBenchMain {
     System.exit(0);
   }
 
-  private void run(int backups) throws IOException {
+  private void run(int backups) {
     mainstay.awaitSettled(3, 1, LIMIT);
     guide.turnOn();
-    Path page = Checkout.root().resolve("docs/benchmarks.md");
+    var files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
     List<BackupSection.Row> rows = new ArrayList<>();
     for (int megabytes : List.of(100, 1000)) {
       fill(megabytes);
       rows.add(megabytes == 100 ? measure(backups, 5) : measure(3, 1));
-      Files.writeString(page, BackupSection.into(Files.readString(page), rows, Machine.now()));
-      System.out.println(BackupSection.into("", rows, Machine.now()));
+      System.out.println(files.report(List.of(BackupSection.table(rows, Machine.now()))));
     }
   }
 

@@ -8,17 +8,13 @@ import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.AgentFigures;
 import dev.mainstay.e2e.bench.result.BenchFiles;
-import dev.mainstay.e2e.bench.result.ClientsSection;
+import dev.mainstay.e2e.bench.result.BenchmarksPage;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
-import dev.mainstay.e2e.bench.result.IdleTable;
-import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.Machine;
-import dev.mainstay.e2e.bench.result.MaintenanceSection;
-import dev.mainstay.e2e.bench.result.Method;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
-import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
+import dev.mainstay.e2e.bench.result.Table;
 import dev.mainstay.e2e.bench.result.Testbed;
 import dev.mainstay.e2e.bench.system.Installation;
 import dev.mainstay.e2e.bench.system.MainstayInstallation;
@@ -39,7 +35,7 @@ public final class BenchMain {
 
   private final BenchOptions options;
   private final BenchFiles files;
-  private final Path page;
+  private final BenchmarksPage page;
   private final Machine machine = Machine.now();
   private final Map<MeasuredSystem, Current> current = new EnumMap<>(MeasuredSystem.class);
   private final long started = System.nanoTime();
@@ -50,7 +46,7 @@ public final class BenchMain {
   BenchMain(BenchOptions options, Path checkout) {
     this.options = options;
     this.files = new BenchFiles(checkout.resolve("e2e/target/bench"));
-    this.page = checkout.resolve("docs/benchmarks.md");
+    this.page = new BenchmarksPage(checkout);
     this.clients = options.preset() != Preset.QUICK && options.preset() != Preset.FAILOVER;
     this.file = options.preset().file();
     this.table = files.table(file);
@@ -78,13 +74,11 @@ public final class BenchMain {
   }
 
   void run() {
-    if (!options.render()) {
+    if (options.render()) {
+      page.write();
+      System.out.println("docs/benchmarks.md now has the tables of e2e/bench/results.");
+    } else {
       measure();
-    }
-    if (options.render() || options.preset() != Preset.QUICK) {
-      files.writePage(page, options.render() ? files.idle() : IdleTable.EMPTY);
-      System.out.printf(
-          "Page: %s. A comparison is replaced only when all its rows have enough runs.%n", page);
     }
   }
 
@@ -112,25 +106,14 @@ public final class BenchMain {
         }
       }
     }
+    files.writeTables(options.preset().tables(table));
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
-        "%n%s%nMachine: %s; load average %s. Files: %s%n",
-        switch (options.preset()) {
-          case QUICK, FAILOVER -> wanted.text() + "\n" + Method.TEXT;
-          case CLIENTS -> clientTables(wanted);
-          case MAINTENANCE -> MaintenanceSection.table(wanted);
-          case PREFER_LOCAL -> PreferLocalSection.table(wanted);
-        },
+        "%n%s%nMethod: docs/benchmarks.md. Machine: %s; load average %s. Files: %s%n",
+        clients ? Table.forConsole(options.preset().tables(wanted)) : wanted.text(),
         machine.text(),
         Machine.load(),
         files.folder());
-  }
-
-  private static String clientTables(FaultTable table) {
-    FaultTable ipv4 = table.withIpv6(false);
-    FaultTable ipv6 = table.withIpv6(true);
-    return (ipv4.rows().isEmpty() ? "" : ClientsSection.tables(ipv4) + "\n")
-        + (ipv6.rows().isEmpty() ? "" : Ipv6Section.table(ipv6));
   }
 
   private Current current(MeasuredSystem system) {

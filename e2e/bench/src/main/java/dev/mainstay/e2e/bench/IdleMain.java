@@ -79,8 +79,7 @@ public final class IdleMain {
         installAndMeasure(system, run);
       }
     }
-    files.writePage(Checkout.root().resolve("docs/benchmarks.md"), table);
-    System.out.printf("%n%s%nFiles: %s%n", IdleSection.of(table), files.folder());
+    System.out.println(files.report(IdleSection.tables(table)));
   }
 
   private void installAndMeasure(MeasuredSystem system, int run) {

@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench;
 
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.LeasesSection;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.lab.EtcdLeader;
@@ -9,9 +10,6 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -54,7 +52,7 @@ public final class LeasesBenchMain {
   private LeasesBenchMain() {}
 
   /** Exit code 1 if the lab fails. */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) {
     try {
       new LeasesBenchMain().run();
     } catch (LabException e) {
@@ -64,7 +62,7 @@ public final class LeasesBenchMain {
     System.exit(0);
   }
 
-  private void run() throws IOException {
+  private void run() {
     cluster.apply(DEPLOYMENT);
     mainstay.awaitSettled(3, 1, LIMIT);
     var section =
@@ -73,9 +71,8 @@ public final class LeasesBenchMain {
             runs(() -> addPod(cluster.liveControlPlaneNode())),
             runs(() -> addPodWithout("kube-scheduler")),
             runs(() -> addPodWithout("kube-controller-manager")));
-    Path page = Checkout.root().resolve("docs/benchmarks.md");
-    Files.writeString(page, section.into(Files.readString(page)));
-    System.out.println(section.into(""));
+    var files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
+    System.out.println(files.report(List.of(section.table())));
   }
 
   private static List<Long> runs(LongSupplier run) {

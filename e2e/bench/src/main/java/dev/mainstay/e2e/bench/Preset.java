@@ -3,15 +3,22 @@ package dev.mainstay.e2e.bench;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.ClientsSection;
+import dev.mainstay.e2e.bench.result.FailoverSection;
+import dev.mainstay.e2e.bench.result.FaultTable;
+import dev.mainstay.e2e.bench.result.Ipv6Section;
+import dev.mainstay.e2e.bench.result.MaintenanceSection;
 import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
+import dev.mainstay.e2e.bench.result.Table;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The default number of runs for each row. */
 public enum Preset {
@@ -33,6 +40,19 @@ public enum Preset {
       case CLIENTS -> BenchFiles.CLIENTS;
       case MAINTENANCE -> BenchFiles.MAINTENANCE;
       case PREFER_LOCAL -> BenchFiles.PREFER_LOCAL;
+    };
+  }
+
+  List<Table> tables(FaultTable runs) {
+    return switch (this) {
+      case QUICK, FAILOVER -> FailoverSection.tables(runs);
+      case CLIENTS ->
+          Stream.concat(
+                  ClientsSection.tables(runs.withIpv6(false)).stream(),
+                  Stream.of(Ipv6Section.table(runs.withIpv6(true))))
+              .toList();
+      case MAINTENANCE -> List.of(MaintenanceSection.table(runs));
+      case PREFER_LOCAL -> List.of(PreferLocalSection.table(runs));
     };
   }
 

@@ -70,8 +70,7 @@ public final class ThroughputMain {
     try {
       Throughput seen = new ThroughputMain(Mainstay.threeNodes(NAME).start()).measure();
       files.write(seen);
-      files.writePage(Checkout.root().resolve("docs/benchmarks.md"));
-      System.out.printf("%n%s%nFiles: %s%n", ThroughputSection.of(seen), files.folder());
+      System.out.println(files.report(ThroughputSection.tables(seen)));
     } catch (LabException e) {
       System.err.println("\nThe bench FAILED: " + e.getMessage());
       code = 1;

@@ -3,12 +3,14 @@ package dev.mainstay.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.result.BenchFiles;
-import dev.mainstay.e2e.bench.result.IdleRow;
-import dev.mainstay.e2e.bench.result.IdleSection;
-import dev.mainstay.e2e.bench.result.IdleTable;
-import dev.mainstay.e2e.bench.result.Machine;
+import dev.mainstay.e2e.bench.result.ClientTimes;
+import dev.mainstay.e2e.bench.result.FaultTable;
+import dev.mainstay.e2e.bench.result.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,20 +19,22 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the benchmarks read /proc")
 class BenchMainTest {
   @Test
-  void renderAlsoWritesTheIdleSection(@TempDir Path checkout) {
+  void renderReplacesTheTablesAndKeepsTheProse(@TempDir Path checkout) throws IOException {
     // Given
-    var idle = new IdleTable(List.of(row("cp-1", IdleRow.HOLDER), row("cp-2", IdleRow.BACKUP)));
-    new BenchFiles(checkout.resolve("e2e/target/bench")).write(idle);
+    var run = Samples.run(14, 280, 5, null, 50).with(new ClientTimes(false, Map.of(), Map.of()));
+    var runs = new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run);
+    new BenchFiles(checkout.resolve("e2e/bench/results")).writeTables(Preset.CLIENTS.tables(runs));
+    Path page = Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md");
+    Files.writeString(page, "Before.\n<!-- table clients -->\nstale\n<!-- end clients -->\nAfter.");
 
     // When
     new BenchMain(BenchOptions.parse(List.of("--render"), _ -> null), checkout).run();
 
     // Then
-    assertThat(checkout.resolve("docs/benchmarks.md")).content().contains(IdleSection.of(idle));
-  }
-
-  private static IdleRow row(String node, String role) {
-    var taken = new IdleRow.Taken("2026-11-21", 30, 60, new Machine(2, 24000, "6.18"));
-    return new IdleRow("kube-vip-manifest", 1, node, role, "kube-vip", 1, 10, taken);
+    assertThat(page)
+        .content()
+        .containsSubsequence("Before.", "| new connections | 0.28 (1) |", "After.")
+        .doesNotContain("stale");
+    assertThat(page.resolveSibling("failover.svg")).content().contains("0.28 s");
   }
 }

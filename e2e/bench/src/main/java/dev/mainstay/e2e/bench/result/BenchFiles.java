@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The JSON files with the measured figures. The next call of a bench program continues from them.
+ * The files with the measured figures. The next call of a bench program continues from them.
  *
  * @param folder is created if it does not exist
  */
@@ -96,10 +96,6 @@ public record BenchFiles(Path folder) {
     }
   }
 
-  public Optional<Throughput> throughput() {
-    return read(THROUGHPUT, new TypeReference<Throughput>() {});
-  }
-
   /** Returns what was measured at rest before, or an empty table. */
   public IdleTable idle() {
     return read(IDLE, new TypeReference<List<IdleRow>>() {})
@@ -119,29 +115,15 @@ public record BenchFiles(Path folder) {
     }
   }
 
-  /**
-   * Writes {@code docs/benchmarks.md} and its chart from the files. A section whose figures are
-   * missing keeps its text, because it may come from another machine.
-   */
-  public void writePage(Path page) {
-    writePage(page, IdleTable.EMPTY);
+  /** Writes the summaries, which can be copied to {@code e2e/bench/results}. */
+  public void writeTables(List<Table> tables) {
+    tables.forEach(table -> write(folder.resolve(table.name() + Table.SUFFIX), table.text()));
   }
 
-  /** Does the same, and also writes the section about idle nodes from these figures. */
-  public void writePage(Path page, IdleTable idle) {
-    FaultTable clients = table(CLIENTS);
-    try {
-      String before = Files.exists(page) ? Files.readString(page) : "";
-      if (ClientsSection.COMPARISON.replaces(before, clients)) {
-        ClientsChart.of(clients)
-            .ifPresent(svg -> write(page.resolveSibling(ClientsChart.FILE), svg));
-      }
-      String planned = MaintenanceSection.into(before, table(MAINTENANCE));
-      String local = PreferLocalSection.into(planned, table(PREFER_LOCAL));
-      write(page, BenchmarksPage.of(local, table(FAILOVER), throughput(), idle, clients));
-    } catch (IOException e) {
-      throw new LabException("cannot read " + page, e);
-    }
+  /** Writes the summaries, and returns them for the console. */
+  public String report(List<Table> tables) {
+    writeTables(tables);
+    return "%n%s%nFiles: %s".formatted(Table.forConsole(tables), folder);
   }
 
   private static String json(Object content) {

@@ -62,10 +62,6 @@ record ClientRow(Scenario scenario, ClientKind kind) {
             .toList());
   }
 
-  static String seconds(Gap gap) {
-    return number(gap) + " s";
-  }
-
   private static String number(Gap gap) {
     return (gap.over() ? "" : "over ") + number(gap.millis());
   }

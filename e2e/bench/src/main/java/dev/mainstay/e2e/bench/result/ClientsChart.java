@@ -2,46 +2,54 @@ package dev.mainstay.e2e.bench.result;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
-import dev.mainstay.e2e.clients.Gap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Draws the medians after the holder has lost its power as a bar chart in SVG. Pure. */
 final class ClientsChart {
-  /** Name of the file beside the page. */
-  static final String FILE = "failover.svg";
-
   private static final int LEFT = 210;
   private static final int LONGEST = 420;
   private static final int LINE = 26;
 
   private ClientsChart() {}
 
-  private record Bar(MeasuredSystem system, Gap median) {}
+  /** {@code median}: in seconds, such as "1.21" or "over 60". */
+  private record Bar(MeasuredSystem system, String median) {
+    long millis() {
+      return Math.round(Double.parseDouble(median.replace("over ", "")) * 1000);
+    }
+  }
 
   private record Group(String title, List<Bar> bars) {}
 
   /** Returns the chart; empty if this fault was not measured. All bars have the same scale. */
-  static Optional<String> of(FaultTable table) {
+  static Optional<String> of(Table table) {
     List<Group> groups =
         List.of(
             new Group("A watch gets events again after", bars(table, ClientKind.HOST_WATCH)),
             new Group("New connections work again after", bars(table, ClientKind.NEW_CONNECTIONS)));
     return groups.stream()
         .flatMap(group -> group.bars().stream())
-        .map(bar -> Math.max(1, bar.median().millis()))
+        .map(bar -> Math.max(1, bar.millis()))
         .max(Long::compare)
         .map(most -> draw(groups, most));
   }
 
-  private static List<Bar> bars(FaultTable table, ClientKind kind) {
-    var row = new ClientRow(Scenario.NODE_KILL, kind);
-    return MeasuredSystem.WITH_CLIENTS.stream().flatMap(system -> bar(row, table, system)).toList();
+  private static List<Bar> bars(Table table, ClientKind kind) {
+    // This fault comes first, and only its first row names it.
+    List<String> fault = List.of(ClientsSection.fault(Scenario.NODE_KILL), "");
+    return table.rows().stream()
+        .skip(1)
+        .takeWhile(row -> fault.contains(row.getFirst()))
+        .filter(row -> row.get(1).equals(kind.text()))
+        .flatMap(row -> MeasuredSystem.WITH_CLIENTS.stream().map(system -> bar(table, row, system)))
+        .filter(bar -> !bar.median().isEmpty())
+        .toList();
   }
 
-  private static Stream<Bar> bar(ClientRow row, FaultTable table, MeasuredSystem system) {
-    return row.figures(table, system, false).map(f -> new Bar(system, f.median())).stream();
+  private static Bar bar(Table table, List<String> row, MeasuredSystem system) {
+    String cell = row.get(table.rows().getFirst().indexOf(ClientsSection.name(system)));
+    return new Bar(system, cell.replaceFirst("(,| \\().*", ""));
   }
 
   private static String draw(List<Group> groups, long mostMillis) {
@@ -53,7 +61,7 @@ final class ClientsChart {
           "<text x=\"16\" y=\"%d\" font-weight=\"bold\">%s</text>\n".formatted(y, group.title()));
       for (Bar bar : group.bars()) {
         y += LINE;
-        body.append(draw(bar, y, Math.max(1, bar.median().millis() * LONGEST / mostMillis)));
+        body.append(draw(bar, y, Math.max(1, bar.millis() * LONGEST / mostMillis)));
       }
     }
     return """
@@ -83,6 +91,6 @@ final class ClientsChart {
             bar.system().mainstay() ? "#0969da" : "#8c959f",
             LEFT + width + 6,
             y,
-            ClientRow.seconds(bar.median()));
+            bar.median() + " s");
   }
 }

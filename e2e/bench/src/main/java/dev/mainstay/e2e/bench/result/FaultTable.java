@@ -127,7 +127,7 @@ public record FaultTable(List<FaultTableRow> rows) {
             misses.isEmpty() ? "" : "; " + String.join(", ", misses));
   }
 
-  static boolean isReported(RowKey key) {
+  private static boolean isReported(RowKey key) {
     return key.system().reportsOutages() && key.scenario() == Scenario.NODE_KILL;
   }
 

@@ -11,11 +11,9 @@ import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
-/** Writes the page's section about the CPU usage while idle. Pure. */
+/** Makes the tables of CPU and memory while idle. Pure. */
 public final class IdleSection {
-  static final String HEADING = "## Idle";
   private static final String ONE_ENDPOINT = MeasuredSystem.MAINSTAY_BALANCED.provider();
 
   /** Provider of the rows that were measured with a second ControlPlaneEndpoint. */
@@ -24,40 +22,13 @@ public final class IdleSection {
   /** Provider of the rows that were measured while the EtcdTopology still existed. */
   public static final String BOTH_RESOURCES = ONE_ENDPOINT + " and EtcdTopology";
 
-  private static final Pattern PROVIDERS = Pattern.compile(" after the installation: (.+)");
-
   private IdleSection() {}
 
-  /** Whether the section can be written from this table without erasing a provider of the page. */
-  static boolean replaces(String page, IdleTable table) {
-    return !table.rows().isEmpty()
-        && PROVIDERS
-            .matcher(BenchmarksPage.section(page, HEADING))
-            .results()
-            .allMatch(line -> table.providers().containsAll(List.of(line.group(1).split("; "))));
-  }
-
-  public static String of(IdleTable table) {
-    return HEADING
-        + "\n\n"
-        + """
-        CPU usage while nothing happens, in per cent of one core: of containers by their cgroups, of the kubelet by its
-        process. Mainstay had one `ControlPlaneEndpoint` with the profile Balanced, and no `EtcdTopology` unless the row says so.
-
-        """
-        + taken(table)
-        + """
-
-        The node with the virtual IP, and the average of the standby nodes. Each run is a new installation, and each figure
-        the mean of the runs. Memory is the sum of the working sets of the provider's containers. **Busiest node** is the most
-        CPU that these containers used on any node in any run.
-
-        | provider | all its containers | kube-apiserver | etcd | kubelet | provider / kube-apiserver | all its containers, standby | memory | memory, standby | runs | busiest node |
-        |---|---|---|---|---|---|---|---|---|---|---|
-        """
-        + String.join("", table.providers().stream().map(p -> line(p, table.only(p))).toList())
-        + containers(table.only(BOTH_RESOURCES))
-        + secondEndpoint(table.only(ONE_ENDPOINT), table.only(TWO_ENDPOINTS));
+  public static List<Table> tables(IdleTable table) {
+    return List.of(
+        providers(table).withNotes(taken(table)),
+        containers(table.only(BOTH_RESOURCES)),
+        secondEndpoint(table.only(ONE_ENDPOINT), table.only(TWO_ENDPOINTS)));
   }
 
   /** Returns one line for the console. */
@@ -90,68 +61,56 @@ public final class IdleSection {
     return text.toString();
   }
 
-  private static String line(String provider, IdleTable table) {
-    double own = table.cpu(HOLDER, IdleRow::own);
-    double apiServer = table.cpu(HOLDER, named(API_SERVER));
-    return "| %s | %s | %s | %s | %s | %s | %s | %d MiB | %d MiB | %d | %s |\n"
-        .formatted(
-            provider,
-            number(own),
-            number(apiServer),
-            number(table.cpu(HOLDER, named(ETCD))),
-            number(table.cpu(HOLDER, named(KUBELET))),
-            number(own / apiServer),
-            number(table.cpu(BACKUP, IdleRow::own)),
-            table.memoryMiB(HOLDER),
-            table.memoryMiB(BACKUP),
-            table.runs(),
-            number(table.highestCpu()));
+  private static Table providers(IdleTable all) {
+    Table providers =
+        Table.of(
+            "idle",
+            "provider | all its containers | kube-apiserver | etcd | kubelet"
+                + " | provider / kube-apiserver | all its containers, standby | memory"
+                + " | memory, standby | runs | busiest node");
+    for (String provider : all.providers()) {
+      IdleTable table = all.only(provider);
+      double own = table.cpu(HOLDER, IdleRow::own);
+      double apiServer = table.cpu(HOLDER, named(API_SERVER));
+      providers =
+          providers.withRow(
+              provider,
+              number(own),
+              number(apiServer),
+              number(table.cpu(HOLDER, named(ETCD))),
+              number(table.cpu(HOLDER, named(KUBELET))),
+              number(own / apiServer),
+              number(table.cpu(BACKUP, IdleRow::own)),
+              table.memoryMiB(HOLDER) + " MiB",
+              table.memoryMiB(BACKUP) + " MiB",
+              table.runs(),
+              number(table.highestCpu()));
+    }
+    return providers;
   }
 
-  private static String containers(IdleTable mainstay) {
-    if (mainstay.rows().isEmpty()) {
-      return "";
+  private static Table containers(IdleTable mainstay) {
+    Table table =
+        Table.of("idle-containers", "container | node with the virtual IP | standby | working set");
+    List<IdleRow> own = mainstay.rows().stream().filter(IdleRow::own).toList();
+    for (String name : own.stream().map(IdleRow::container).distinct().sorted().toList()) {
+      long memory =
+          own.stream().filter(named(name)).mapToLong(IdleRow::workingSetMiB).max().orElseThrow();
+      table =
+          table.withRow(
+              name,
+              number(mainstay.cpu(HOLDER, named(name))),
+              number(mainstay.cpu(BACKUP, named(name))),
+              memory + " MiB");
     }
-    var text =
-        new StringBuilder(
-            """
-
-            The containers of Mainstay with both resources. The working set is the largest of any node in any run:
-
-            | container | node with the virtual IP | standby | working set |
-            |---|---|---|---|
-            """);
-    for (String name :
-        mainstay.rows().stream()
-            .filter(IdleRow::own)
-            .map(IdleRow::container)
-            .distinct()
-            .sorted()
-            .toList()) {
-      text.append(
-          "| %s | %s | %s | %d MiB |\n"
-              .formatted(
-                  name,
-                  number(mainstay.cpu(HOLDER, named(name))),
-                  number(mainstay.cpu(BACKUP, named(name))),
-                  mainstay.rows().stream()
-                      .filter(named(name))
-                      .mapToLong(IdleRow::workingSetMiB)
-                      .max()
-                      .orElseThrow()));
-    }
-    return text.toString();
+    return table;
   }
 
-  private static String secondEndpoint(IdleTable one, IdleTable two) {
-    if (one.rows().isEmpty() || two.rows().isEmpty()) {
-      return "";
-    }
-    return """
-
-        A second `ControlPlaneEndpoint` adds %s on the node that has both virtual IPs, and %s on each other node.
-        """
-        .formatted(
+  private static Table secondEndpoint(IdleTable one, IdleTable two) {
+    Table table = Table.of("idle-second-endpoint", "node with both virtual IPs | each other node");
+    return one.rows().isEmpty() || two.rows().isEmpty()
+        ? table
+        : table.withRow(
             percent(two.cpu(HOLDER, IdleRow::own) - one.cpu(HOLDER, IdleRow::own)),
             percent(two.cpu(BACKUP, IdleRow::own) - one.cpu(BACKUP, IdleRow::own)));
   }

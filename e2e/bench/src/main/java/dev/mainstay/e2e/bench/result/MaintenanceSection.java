@@ -14,23 +14,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** The section about drains, reboots and upgrades in {@code docs/benchmarks.md}. Pure. */
+/** Makes the table of drains, reboots and upgrades. Pure. */
 public final class MaintenanceSection {
-  static final String HEADING = "## Maintenance";
-
-  private static final String METHOD =
-      """
-      Mainstay has the profile Balanced and the drain guard; the peers have their default settings. Six connections of
-      client-go send 30 writes a second from a worker through the virtual IP. A write has 3 s, and is not repeated. With
-      HAProxy, each API server begins with two of the connections.
-
-      - Reboots and restarts take the nodes in turn; † marks a node that had the virtual IP. Writes count from the end of
-        the drain until the node is uncordoned and everything works again.
-      - Before each reboot, etcd's leadership is moved to the node. The node loses its power, which is harder on clients
-        than an orderly shutdown. It stays off for 10 s, and up to a minute longer while a connection does not work.
-      - A drain counts as waiting after four refusals. Nothing is uncordoned meanwhile.
-      - The member that stops is killed. Its node has the virtual IP, but not etcd's leader.
-      """;
 
   private record Line(String what, List<Scenario> scenarios, Function<FaultRun, String> figure) {}
 
@@ -65,41 +50,21 @@ public final class MaintenanceSection {
               List.of(ETCD_STOP),
               run -> (run.over() ? "" : "over ") + seconds(run.outageMs())));
 
-  static final Comparison COMPARISON =
-      new Comparison(
-          HEADING,
-          MeasuredSystem.WITH_CLIENTS,
-          LINES.stream().flatMap(line -> line.scenarios().stream()).toList(),
-          key -> List.of(THREE_DRAINS, UNSAFE_DRAIN).contains(key.scenario()) ? 1 : 3);
-
   private MaintenanceSection() {}
 
-  /**
-   * Returns the page with this section in place of the former one, unless that would erase figures.
-   */
-  static String into(String page, FaultTable table) {
-    String section =
-        "%s\n\nEach cell lists all runs. Measured with `make bench-maintenance` on %s.\n\n%s\n%s"
-            .formatted(HEADING, table.machines(), table(table), METHOD);
-    return COMPARISON.replaces(page, table) ? BenchmarksPage.with(page, HEADING, section) : page;
-  }
-
-  /** Returns the table in Markdown. */
-  public static String table(FaultTable table) {
-    return """
-        | on three nodes | Mainstay | kube-vip | kubeadm's documented files |
-        |---|---|---|---|
-        """
-        + LINES.stream().map(line -> text(line, table)).collect(joining());
-  }
-
-  private static String text(Line line, FaultTable table) {
-    return "| %s | %s | %s | %s |\n"
-        .formatted(
-            line.what(),
-            cell(line, runs(line, table, MeasuredSystem.MAINSTAY_BALANCED)),
-            cell(line, runs(line, table, MeasuredSystem.KUBE_VIP_DEFAULT)),
-            cell(line, runs(line, table, MeasuredSystem.KUBEADM_DOCUMENT)));
+  public static Table table(FaultTable table) {
+    Table all =
+        Table.of(
+            "maintenance", "on three nodes | Mainstay | kube-vip | kubeadm's documented files");
+    for (Line line : LINES) {
+      all =
+          all.withRow(
+              line.what(),
+              cell(line, runs(line, table, MeasuredSystem.MAINSTAY_BALANCED)),
+              cell(line, runs(line, table, MeasuredSystem.KUBE_VIP_DEFAULT)),
+              cell(line, runs(line, table, MeasuredSystem.KUBEADM_DOCUMENT)));
+    }
+    return all.measuredWith("bench-maintenance", table.machines());
   }
 
   private static List<FaultRun> runs(Line line, FaultTable table, MeasuredSystem system) {

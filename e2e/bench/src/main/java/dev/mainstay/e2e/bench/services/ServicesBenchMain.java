@@ -8,6 +8,7 @@ import dev.mainstay.e2e.bench.result.ServiceResult;
 import dev.mainstay.e2e.bench.result.ServiceResult.Figures;
 import dev.mainstay.e2e.bench.result.ServiceRow;
 import dev.mainstay.e2e.bench.result.ServicesSection;
+import dev.mainstay.e2e.bench.result.Table;
 import dev.mainstay.e2e.lab.Evidence;
 import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -19,9 +20,6 @@ import dev.mainstay.e2e.services.WebPods;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,17 +52,17 @@ public final class ServicesBenchMain {
   }
 
   /** Exit code 1 if a row could not be measured, and 2 for wrong arguments. */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) {
     try {
       ServicesOptions options = options(args);
       List<ServiceRow> agenda = options.agenda(FILES.services());
       if (agenda.isEmpty()) {
         System.out.println(
             "Every row has a result. Name rows to measure them anew.\n" + ServicesOptions.USAGE);
-        writePage();
       } else {
         runAll(agenda, options);
       }
+      System.out.println(FILES.report(tables()));
     } catch (LabException e) {
       System.err.println("\nThe bench FAILED: " + e.getMessage());
       System.exit(1);
@@ -82,7 +80,7 @@ public final class ServicesBenchMain {
     }
   }
 
-  private static void runAll(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
+  private static void runAll(List<ServiceRow> agenda, ServicesOptions options) {
     List<String> failed = new ArrayList<>();
     for (boolean wide : List.of(false, true)) {
       List<ServiceRow> rows =
@@ -98,7 +96,7 @@ public final class ServicesBenchMain {
   }
 
   /** Returns the rows that could not be measured. */
-  private List<String> run(List<ServiceRow> agenda, ServicesOptions options) throws IOException {
+  private List<String> run(List<ServiceRow> agenda, ServicesOptions options) {
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LIMIT);
     new WebPods(cluster).startOn(workers);
@@ -172,16 +170,15 @@ public final class ServicesBenchMain {
     };
   }
 
-  private static void save(ServiceResult result) throws IOException {
+  private static void save(ServiceResult result) {
     FILES.write(
         Stream.concat(
                 FILES.services().stream().filter(r -> r.row() != result.row()), Stream.of(result))
             .toList());
-    writePage();
+    FILES.writeTables(tables());
   }
 
-  private static void writePage() throws IOException {
-    Path page = Checkout.root().resolve("docs/benchmarks.md");
-    Files.writeString(page, ServicesSection.into(Files.readString(page), FILES.services()));
+  private static List<Table> tables() {
+    return List.of(ServicesSection.table(FILES.services()));
   }
 }

@@ -1,168 +1,78 @@
 package dev.mainstay.e2e.bench.result;
 
-import static dev.mainstay.e2e.bench.result.Samples.BALANCED_KILL;
-import static dev.mainstay.e2e.bench.result.Samples.FAST_KILL;
 import static dev.mainstay.e2e.bench.result.Samples.HERE;
-import static dev.mainstay.e2e.bench.result.Samples.TABLE;
-import static dev.mainstay.e2e.bench.result.Samples.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.bench.result.Throughput.Cost;
-import dev.mainstay.e2e.bench.result.Throughput.LoadedRollOut;
-import dev.mainstay.e2e.bench.result.Throughput.Side;
-import dev.mainstay.e2e.bench.result.Throughput.Watches;
+import dev.mainstay.e2e.Checkout;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class BenchmarksPageTest {
-  private static final Throughput THROUGHPUT =
-      new Throughput(
-          "2026-11-21T12:00:00Z",
-          HERE,
-          List.of(
-              new Cost(
-                  "new connections",
-                  50,
-                  new Side(3000, 0, 4000, 9000),
-                  new Side(3000, 1, 4150, 9500),
-                  0.0412,
-                  0.456)),
-          new LoadedRollOut(1000, 350, 30000, 2, 12, 44),
-          new Watches(5000, 4999, 200, 0, 2500, 900, 0, 30, 330));
+  private static final Path ROOT = Checkout.root();
+  private static final Path RESULTS = ROOT.resolve(BenchmarksPage.RESULTS);
+  private static final String REMEDY =
+      "run this test with -Dgolden.update=true and review the diff";
 
-  @Test
-  void tableContainsEveryMeasuredRow() {
-    // When
-    String page = BenchmarksPage.of("", TABLE, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY);
+  private final BenchmarksPage page = new BenchmarksPage(ROOT);
 
-    // Then
-    assertThat(page)
-        .contains(
-            """
-            | scenario | provider | profile | runs | min | median | slowest | disturbed median | disturbed slowest | failed | in flight | requests | reported median |
-            |---|---|---|---|---|---|---|---|---|---|---|---|---|
-            | node-kill | HAProxyKeepalived | Balanced | 2 | 380 | 380 | 420 | 420 | 460 | 38 | 19 | 2000 | 370 |
-            | node-kill | kube-vip-manifest | tuned | 1 | 8100 | 8100 | 8100 | 8140 | 8140 | 400 | 200 | 1000 |  |
-            | rollout | HAProxyKeepalived | Balanced | 1 | 0 | 0 | 0 | 40 | 40 | 0 | 0 | 1000 |  |
-            """)
-        .contains("| kube-vip-manifest | tuned | kube-vip, lease 5/3/1 s |")
-        .contains("How long **new connections** fail")
-        .contains("`make bench-failover` on 2 cores, 24000 MiB memory, kernel 6.18.")
-        .doesNotContain("2026-11-21", "0123456789ab")
-        .contains("Balanced: 1 of 2 node kills were reported within 20 % or 50 ms of the probe")
-        .doesNotContain("HAProxy in the path");
+  @BeforeAll
+  static void update() {
+    if (Boolean.getBoolean("golden.update")) {
+      new BenchmarksPage(ROOT).write();
+    }
   }
 
   @Test
-  void namesEveryMachine() {
-    // Given
-    var other = new Testbed(new Machine(8, 16000, "7.0"), HERE.images());
-    FaultTable table = TABLE.with(FAST_KILL, "Fast", other, run(9, 140, 5, null, 60));
-
+  void pageAndChartShowTheCommittedResults() {
     // When, Then
-    assertThat(BenchmarksPage.of("", table, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
-        .contains("kernel 6.18, and on 8 cores, 16000 MiB memory, kernel 7.0.");
+    assertThat(ROOT.resolve(BenchmarksPage.PAGE)).as(REMEDY).hasContent(page.text());
+    assertThat(ROOT.resolve(BenchmarksPage.CHART)).as(REMEDY).hasContent(page.chart());
   }
 
   @Test
-  void leavesOutSystemsWithoutRuns() {
-    // When, Then
-    assertThat(
-            BenchmarksPage.of(
-                "",
-                TABLE.only(Set.of(BALANCED_KILL)),
-                Optional.empty(),
-                IdleTable.EMPTY,
-                FaultTable.EMPTY))
-        .doesNotContain("kube-vip");
-  }
-
-  @Test
-  void saysThatNothingWasMeasured() {
-    // When, Then
-    assertThat(
-            BenchmarksPage.of(
-                "", FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
-        .endsWith("Nothing was measured yet.\n")
-        .doesNotContain("|");
-  }
-
-  @Test
-  void throughputFileCanBeReadAgain(@TempDir Path folder) {
-    // Given
-    var files = new BenchFiles(folder);
-
+  void pageHasEachResultOnceAndNoOtherTable() {
     // When
-    files.write(THROUGHPUT);
+    List<String> shown =
+        BenchmarksPage.PLACE
+            .matcher(page.text())
+            .results()
+            .map(m -> m.group(1) + Table.SUFFIX)
+            .toList();
 
     // Then
-    assertThat(files.throughput()).contains(THROUGHPUT);
+    assertThat(shown)
+        .containsExactlyInAnyOrder(RESULTS.toFile().list((_, name) -> name.endsWith(Table.SUFFIX)));
+    assertThat(BenchmarksPage.PLACE.matcher(page.text()).replaceAll("")).doesNotContain("\n|");
   }
 
   @Test
-  void throughputHasSection() {
+  void summaryOfPreferLocalFollowsFromItsRuns() {
     // When
-    String page =
-        BenchmarksPage.of(
-            "", FaultTable.EMPTY, Optional.of(THROUGHPUT), IdleTable.EMPTY, FaultTable.EMPTY);
+    Table table = PreferLocalSection.table(new BenchFiles(RESULTS).table(BenchFiles.PREFER_LOCAL));
 
     // Then
-    assertThat(page)
-        .contains(
-            "| new connections | 50 | 4.00 | 9.00 | 0 of 3000 | 4.15 | 9.50 | 1 of 3000"
-                + " | 0.15 | 0.50 | 0.041 | 0.46 |")
-        .contains("under 350 new\nconnections per second: 2 of 30000 failed, longest outage 12 ms;")
-        .contains("This is the highest rate tried")
-        .contains("4999 of 5000 watch connections")
-        .contains("30 MiB before, 330 MiB with all of them, 61.5 KiB for each")
-        .doesNotContain("## Failover");
+    assertThat(page.table(table.name())).isEqualTo(table);
   }
 
   @Test
-  void sectionWithoutFiguresKeepsItsText() {
-    // Given
-    String before =
-        """
-        # Benchmarks
-
-        An old introduction.
-
-        ## Failover
-
-        Measured elsewhere.
-
-        ## HAProxy in the path
-
-        An old text.
-
-        ## Certificates and repairs
-
-        From tests.
-        """;
-
+  void benchmarksWriteTheColumnsOfTheCommittedResults() {
     // When
-    String page =
-        BenchmarksPage.of(
-            before,
-            FaultTable.EMPTY,
-            Optional.of(THROUGHPUT),
-            IdleSectionTest.TABLE,
-            FaultTable.EMPTY);
+    List<Table> tables = new ArrayList<>(ClientsSection.tables(FaultTable.EMPTY));
+    tables.addAll(FailoverSection.tables(FaultTable.EMPTY));
+    tables.addAll(IdleSection.tables(IdleTable.EMPTY));
+    tables.addAll(ThroughputSection.tables(ThroughputSectionTest.THROUGHPUT));
+    tables.add(Ipv6Section.table(FaultTable.EMPTY));
+    tables.add(MaintenanceSection.table(FaultTable.EMPTY));
+    tables.add(ServicesSection.table(List.of()));
+    tables.add(BackupSection.table(List.of(), HERE.machine()));
+    tables.add(new LeasesSection(HERE.machine(), List.of(1L), List.of(1L), List.of(1L)).table());
 
     // Then
-    assertThat(page)
-        .contains(
-            "\n\n## Failover\n\nMeasured elsewhere.\n\n## HAProxy in the path\n\nMeasured with")
-        .contains("\n\n## Idle\n\n")
-        .endsWith("\n\n## Certificates and repairs\n\nFrom tests.\n")
-        .doesNotContain("An old");
-    assertThat(
-            BenchmarksPage.of(
-                page, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY))
-        .isEqualTo(page);
+    for (Table table : tables) {
+      assertThat(page.table(table.name()).rows().getFirst()).isEqualTo(table.rows().getFirst());
+    }
   }
 }

@@ -36,11 +36,11 @@ class ClientsSectionTest {
   @Test
   void runsInWhichTheLeaderDiedStandApart() {
     // When, Then
-    assertThat(ClientsSection.of(TABLE))
+    assertThat(Table.forConsole(ClientsSection.tables(TABLE)))
         .containsSubsequence(
             "| holder loses its power | watch from the host | 0.6, 1.7 (2) | over 60 (1) |  |\n",
             "|  | new connections | 0.28, 0.28 (2) | 0.28 (1) |  |\n",
-            "the fault also ends etcd's leader",
+            "clients-leader-dies",
             "| watch from the host | 1.9 (1) |  |  |\n",
             "| etcd accepts writes | 1.2 (1) |",
             "| Mainstay | Balanced | 9 | 0 | 0 | 0 |",
@@ -51,27 +51,21 @@ class ClientsSectionTest {
   @Test
   void barsOfTheChartHaveOneScale() {
     // When, Then
-    assertThat(ClientsChart.of(TABLE).orElseThrow())
+    assertThat(ClientsChart.of(ClientsSection.tables(TABLE).getFirst()).orElseThrow())
         .containsSubsequence("Mainstay", "width=\"4\"", "0.6 s", "width=\"420\"", "over 60 s")
         .containsSubsequence("New connections", "width=\"1\"", "0.28 s");
-    assertThat(ClientsChart.of(FaultTable.EMPTY)).isEmpty();
+    assertThat(ClientsChart.of(ClientsSection.tables(FaultTable.EMPTY).getFirst())).isEmpty();
   }
 
   @Test
-  void pageAndChartAreWrittenFromTheFile(@TempDir Path folder) {
+  void fileCanBeReadAgain(@TempDir Path folder) {
     // Given
     var files = new BenchFiles(folder);
-    files.write(BenchFiles.CLIENTS, TABLE);
 
     // When
-    files.writePage(folder.resolve("benchmarks.md"));
+    files.write(BenchFiles.CLIENTS, TABLE);
 
     // Then
     assertThat(files.table(BenchFiles.CLIENTS)).isEqualTo(TABLE);
-    assertThat(folder.resolve("benchmarks.md"))
-        .content()
-        .contains("## Real clients", "(failover.svg)")
-        .doesNotContain("## Failover");
-    assertThat(folder.resolve("failover.svg")).content().startsWith("<svg");
   }
 }

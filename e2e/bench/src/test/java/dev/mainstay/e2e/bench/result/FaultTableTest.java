@@ -149,7 +149,6 @@ class FaultTableTest {
   void missingFileGivesEmptyTable(@TempDir Path folder) {
     // When, Then
     assertThat(new BenchFiles(folder).table(BenchFiles.FAILOVER)).isEqualTo(FaultTable.EMPTY);
-    assertThat(new BenchFiles(folder).throughput()).isEmpty();
   }
 
   @Test

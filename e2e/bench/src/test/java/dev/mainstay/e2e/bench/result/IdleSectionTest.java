@@ -3,12 +3,9 @@ package dev.mainstay.e2e.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.result.IdleRow.Taken;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +57,7 @@ class IdleSectionTest {
   @Test
   void comparesEachProviderWithApiServerOfSameNode() {
     // When, Then
-    assertThat(IdleSection.of(TABLE))
+    assertThat(Table.forConsole(IdleSection.tables(TABLE)))
         .contains(
             """
             - Measured with `make bench-idle` on 2 cores, 24000 MiB memory, kernel 6.18, for 240 s, beginning 300 s after the installation: \
@@ -87,7 +84,7 @@ class IdleSectionTest {
                 row("mainstay-main-vip/agent", 0.25, 0.2)));
 
     // When, Then
-    assertThat(IdleSection.of(table))
+    assertThat(Table.forConsole(IdleSection.tables(table)))
         .endsWith(
             """
             | container | node with the virtual IP | standby | working set |
@@ -95,7 +92,10 @@ class IdleSectionTest {
             | mainstay-main-vip/agent | 0.25 | 0.20 | 72 MiB |
             | mainstay-operator/operator | 2.00 | 1.80 | 72 MiB |
 
-            A second `ControlPlaneEndpoint` adds 0.50 % on the node that has both virtual IPs, and 0.10 % on each other node.
+            idle-second-endpoint.tsv
+            | node with both virtual IPs | each other node |
+            |---|---|
+            | 0.50 % | 0.10 % |
             """);
   }
 
@@ -111,32 +111,16 @@ class IdleSectionTest {
             .toList();
 
     // When, Then
-    assertThat(IdleSection.of(new IdleTable(runs)))
+    assertThat(Table.forConsole(IdleSection.tables(new IdleTable(runs))))
         .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 108 MiB | 106 MiB | 2 | 5.00 |");
   }
 
   @Test
   void providerCanBeMeasuredAlone() {
     // When, Then
-    assertThat(IdleSection.of(TABLE.only("kube-vip-manifest")))
+    assertThat(Table.forConsole(IdleSection.tables(TABLE.only("kube-vip-manifest"))))
         .contains("| kube-vip-manifest |")
-        .doesNotContain("containers of Mainstay", "A second");
-  }
-
-  @Test
-  void pageKeepsItsSectionUntilEachOfItsProvidersIsMeasured() {
-    // Given
-    String before = page("", TABLE);
-    List<IdleRow> again = provider("kube-vip-manifest", row("kube-vip", 0.35, 0.05));
-
-    // When, Then
-    assertThat(page(before, new IdleTable(again))).isEqualTo(before);
-    assertThat(page(before, TABLE.with("kube-vip-manifest", again)))
-        .contains("| kube-vip-manifest | 0.35 |");
-  }
-
-  private static String page(String before, IdleTable table) {
-    return BenchmarksPage.of(before, FaultTable.EMPTY, Optional.empty(), table, FaultTable.EMPTY);
+        .doesNotContain("idle-containers", "idle-second-endpoint");
   }
 
   @Test
@@ -148,21 +132,6 @@ class IdleSectionTest {
     // Then
     assertThat(table.rows()).hasSameSizeAs(TABLE.rows());
     assertThat(IdleSection.summary("kube-vip-manifest", table)).contains("0.35 % of a core");
-  }
-
-  @Test
-  void otherBenchmarksLeaveTheSectionAlone(@TempDir Path folder) throws IOException {
-    // Given
-    var files = new BenchFiles(folder);
-    Path page = folder.resolve("page.md");
-    Files.writeString(folder.resolve("idle.json"), "of another version");
-
-    // When
-    files.writePage(page, TABLE);
-    files.writePage(page);
-
-    // Then
-    assertThat(page).content().endsWith(IdleSection.of(TABLE));
   }
 
   @Test

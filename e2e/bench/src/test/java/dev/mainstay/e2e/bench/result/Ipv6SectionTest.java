@@ -6,7 +6,6 @@ import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Gap;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class Ipv6SectionTest {
@@ -33,7 +32,7 @@ class Ipv6SectionTest {
   @Test
   void familiesStandSideBySide() {
     // When, Then
-    assertThat(Ipv6Section.of(TABLE))
+    assertThat(Ipv6Section.table(TABLE).markdown())
         .contains("| watch from the host | 0.5 (1) | 0.6 (1) | not measured |\n")
         .contains("| quiet watch | 0.5 (1) | 0.7 (1) | not measured |\n")
         .doesNotContain("planned switchover");
@@ -52,24 +51,7 @@ class Ipv6SectionTest {
             Samples.run(14, 280, 5, null, 50).with(times));
 
     // When, Then
-    assertThat(Ipv6Section.of(table)).contains("direct writes | not measured | | 0.4 (1) |\n");
-  }
-
-  @Test
-  void sectionsOfBothFamiliesKeepEachOthersText() {
-    // Given
-    String before = "# Benchmarks\n\n## Real clients\n\nMeasured elsewhere.\n";
-
-    // When
-    String page = page(before, TABLE);
-
-    // Then
-    assertThat(page).contains("## Real clients\n\nMeasured elsewhere.\n\n## IPv6\n");
-    assertThat(page(page, FaultTable.EMPTY)).isEqualTo(page);
-    assertThat(ClientsChart.of(TABLE)).isEmpty();
-  }
-
-  private static String page(String before, FaultTable clients) {
-    return BenchmarksPage.of(before, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, clients);
+    assertThat(Ipv6Section.table(table).markdown())
+        .contains("direct writes | not measured |  | 0.4 (1) |\n");
   }
 }

@@ -3,12 +3,11 @@ package dev.mainstay.e2e.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LeasesSectionTest {
   @Test
-  void figuresStayWhenAnotherBenchmarkWritesThePage() {
+  void tableHasMedianAndSlowestRun() {
     // Given
     var section =
         new LeasesSection(
@@ -17,16 +16,8 @@ class LeasesSectionTest {
             List.of(19_000L, 15_000L, 16_200L),
             List.of(21_000L));
 
-    // When
-    String page =
-        BenchmarksPage.of(
-            section.into(""),
-            FaultTable.EMPTY,
-            Optional.empty(),
-            IdleTable.EMPTY,
-            FaultTable.EMPTY);
-
-    // Then
-    assertThat(page).contains("| has the scheduler's Lease | 3 | 16.2 s | 19.0 s |");
+    // When, Then
+    assertThat(section.table().markdown())
+        .contains("| has the scheduler's Lease | 3 | 16.2 s | 19.0 s |");
   }
 }

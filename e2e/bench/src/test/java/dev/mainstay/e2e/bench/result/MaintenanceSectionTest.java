@@ -8,8 +8,6 @@ import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Writes;
 import dev.mainstay.e2e.clients.Writes.Write;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +30,7 @@ class MaintenanceSectionTest {
 
   @Test
   void listsEveryRun() {
-    assertThat(MaintenanceSection.table(TABLE))
+    assertThat(MaintenanceSection.table(TABLE).markdown())
         .contains(
             "| 0 of 1†, 0 of 1 | not measured | not measured |\n",
             "| 5.4, 21.0 | not measured | not measured |\n",
@@ -42,19 +40,12 @@ class MaintenanceSectionTest {
   }
 
   @Test
-  void sectionComesFromTheFileAndStaysWithoutIt(@TempDir Path folder) throws IOException {
-    // Given
-    Path page = folder.resolve("benchmarks.md");
-    var files = new BenchFiles(folder);
-    files.write(BenchFiles.MAINTENANCE, TABLE);
-
+  void fileCanBeReadAgain(@TempDir Path folder) {
     // When
-    files.writePage(page);
-    files.writePage(page);
-    new BenchFiles(folder.resolve("other-machine")).writePage(page);
+    new BenchFiles(folder).write(BenchFiles.MAINTENANCE, TABLE);
 
     // Then
-    assertThat(Files.readString(page)).containsOnlyOnce(MaintenanceSection.table(TABLE));
+    assertThat(new BenchFiles(folder).table(BenchFiles.MAINTENANCE)).isEqualTo(TABLE);
   }
 
   private static FaultTableRow row(MeasuredSystem system, Scenario scenario, FaultRun... runs) {

@@ -14,7 +14,6 @@ import dev.mainstay.e2e.bench.result.ServiceResult.Times;
 import dev.mainstay.e2e.bench.result.ServiceRow.Provider;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,14 +43,13 @@ class ServicesSectionTest {
   @Test
   void tableHasEachResult() {
     // When
-    String page = ServicesSection.into("# Benchmarks\n", RESULTS);
+    String text = ServicesSection.table(RESULTS).markdown();
 
     // Then
-    assertThat(page)
+    assertThat(text)
         .contains(
+            "Measured with `make bench-services` on 2 cores, 8000 MiB memory, kernel 6.1.",
             """
-            Measured with `make bench-services` on 2 cores, 8000 MiB memory, kernel 6.1.
-
             | what | provider | result |
             |---|---|---|
             | the holder loses its power, Local | Mainstay | min 300 ms, median 350 ms, slowest 400 ms (3 runs) |
@@ -65,32 +63,6 @@ class ServicesSectionTest {
             | a new pool with the default selector among 500 Nodes | Mainstay | Ready after 20 s; the leader: 100 MiB before, 109 MiB after |
 
             """);
-  }
-
-  @Test
-  void sectionReplacesItsFormerTextAndSurvivesTheOtherBenchmarks() {
-    // Given
-    String before = ServicesSection.into("# Benchmarks\n\n## Services\n\nstale\n", RESULTS);
-
-    // When
-    String page =
-        BenchmarksPage.of(
-            before, FaultTable.EMPTY, Optional.empty(), IdleTable.EMPTY, FaultTable.EMPTY);
-
-    // Then
-    assertThat(page).endsWith(ServicesSection.into("", RESULTS)).doesNotContain("stale");
-  }
-
-  @Test
-  void rowsThatWereNotMeasuredAgainStay() {
-    // Given
-    String before = ServicesSection.into("# Benchmarks\n", RESULTS);
-    var again = result(ServiceRow.POWER_METALLB, new Times(List.of(5200L), 60_000));
-
-    // When, Then
-    assertThat(ServicesSection.into(before, List.of(again)))
-        .isEqualTo(before.replace("| 3400 ms", "| 5200 ms"))
-        .isNotEqualTo(before);
   }
 
   @Test
