@@ -30,7 +30,8 @@ operator:
   podAnnotations: {}
 
 dataplane:
-  # The same image. With an older tag here, an upgrade of the operator replaces no pod of the data plane.
+  # The same image. An upgrade of the operator can replace the data plane's pods even if this tag stays,
+  # because the operator writes their template.
   image:
     repository: mainstay/mainstay
     tag: dev
