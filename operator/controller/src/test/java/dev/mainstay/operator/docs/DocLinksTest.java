@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class DocLinksTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path README = ROOT.resolve("README.md");
+  private static final Path INDEX = ROOT.resolve("docs/README.md");
   private static final Set<String> NOT_SOURCES = Set.of(".git", "target", "dist");
 
   /** The sources of everything that gets into a cluster. */
@@ -80,15 +81,17 @@ class DocLinksTest {
   }
 
   @Test
-  void readmeLinksToEveryPage() throws IOException {
+  void indexLinksToEveryPage() throws IOException {
     // Given
     List<Path> pages = files(ROOT.resolve("docs")).stream().filter(DocLinksTest::isPage).toList();
 
     // When
-    List<Path> linked = Links.inPage(Links.read(README)).stream().map(ROOT::resolve).toList();
+    List<Path> linked =
+        Links.inPage(Links.read(INDEX)).stream().map(INDEX::resolveSibling).toList();
 
     // Then
-    assertThat(linked).containsAll(pages);
+    assertThat(pages).filteredOn(page -> !linked.contains(page)).containsExactly(INDEX);
+    assertThat(Links.inPage(Links.read(README))).contains("docs/README.md");
   }
 
   private static boolean isPage(Path file) {
