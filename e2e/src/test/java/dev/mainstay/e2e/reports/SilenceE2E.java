@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
@@ -42,6 +43,11 @@ class SilenceE2E {
     for (int attempt = 1; ; attempt++) {
       Mainstay mainstay = SharedCluster.settled();
       mainstay.awaitSafe(SharedCluster.LONG);
+      var _ =
+          mainstay.awaitEndpoint(
+              "scheduler and controller manager have recovered from earlier scenarios",
+              SharedCluster.LONG,
+              e -> Conditions.status(e, "ComponentsHealthy").equals("True"));
       Waiting.sleep(AFTER_SETTLING);
       EtcdTopologyStatus before = mainstay.topology().getStatus().withoutReadings();
       ControlPlaneEndpointStatus endpoint = withoutHeartbeat(mainstay);
