@@ -51,4 +51,4 @@ for target in "${targets[@]}"; do
     failed+=" $target"
   fi
 done
-[[ -z $failed ]] || die 1 "These targets failed:$failed. See docs/testing.md#fuzz-the-parsers."
+[[ -z $failed ]] || die 1 "These targets failed:$failed. See docs/dev/testing.md#fuzz-the-parsers."
