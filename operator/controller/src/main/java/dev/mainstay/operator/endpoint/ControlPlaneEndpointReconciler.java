@@ -135,6 +135,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
    * @param nodes cache of the cluster's nodes, already filled
    * @param ca hash of the certificate authorities of the API servers, now
    * @param layout whose certificates for etcd are on this node, now
+   * @param secretRefusal why the Secret that new agents need cannot be written, now
    * @param namespace of the operands
    * @param apiPort on which the operator's replicas look for API servers
    * @param pagePort of the replicas' pages
@@ -152,6 +153,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       String seLinuxType,
       Supplier<String> ca,
       Supplier<Layout> layout,
+      Supplier<Optional<String>> secretRefusal,
       EndpointObserver observer,
       PeerTransitions peers,
       Surroundings surroundings,
@@ -262,6 +264,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         List.of(
             // This check comes first: waiting for agents starts them, and they need ports.
             seen.numbers(),
+            secretIsWritten(seen.name()),
             service.mayDropAddresses(),
             AddressConflicts.noKubeletTookOurs(seen),
             EndpointPolicy.mayServe(seen),
@@ -271,6 +274,14 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             seen.shrink().verdict(),
             LastBackend.mayLeave(seen, plan),
             AddressConflicts.nobodyHasNewOnes(seen)));
+  }
+
+  private Verdict secretIsWritten(String name) {
+    return on.secretRefusal()
+        .get()
+        .map(cause -> "ControlPlaneEndpoint %s: %s".formatted(name, cause))
+        .<Verdict>map(text -> new Verdict.Reject(EndpointReason.SECRET_WRITE_FORBIDDEN, text))
+        .orElse(new Verdict.Allow());
   }
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */

@@ -8,6 +8,7 @@ import dev.mainstay.operator.protocol.report.PollPhase;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -29,9 +30,11 @@ public final class PoolLoop implements AutoCloseable {
       KubernetesClient client,
       Nodes nodes,
       EventRecorder events,
+      Supplier<Optional<String>> secretRefusal,
       Metrics metrics) {
     var agents = new AgentPoller(on.agents());
-    reconciler = new PoolReconciler(on, client, nodes, events, agents, this::changed);
+    reconciler =
+        new PoolReconciler(on, client, nodes, events, agents, secretRefusal, this::changed);
     thread = Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics)));
     Supplier<Duration> pause = () -> PollPhase.REPLICA.after(on.clock().instant());
     polls = new PeriodicTask("agents of the pools", pause.get(), pause, () -> poll(agents));

@@ -39,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One round for all pools and all Services. They are reconciled together, because a Service may get
@@ -56,6 +57,7 @@ final class PoolReconciler implements AutoCloseable {
   private final ClusterReader reader;
   private final PoolConfigMaps configMaps;
   private final PoolPods pods;
+  private final Supplier<Optional<String>> secretRefusal;
   private final Map<String, Debounce> settling = new HashMap<>();
 
   /** {@code onChange}: called when another round is due. */
@@ -65,8 +67,10 @@ final class PoolReconciler implements AutoCloseable {
       Nodes nodes,
       EventRecorder events,
       AgentPoller agents,
+      Supplier<Optional<String>> secretRefusal,
       Runnable onChange) {
     this.on = on;
+    this.secretRefusal = secretRefusal;
     serviceAnnotations =
         new UnknownAnnotations(
             events, Labels.ADDRESSES, AddressRequest.POOL, AddressRequest.SHARING_KEY);
@@ -145,6 +149,7 @@ final class PoolReconciler implements AutoCloseable {
     var users = assignments.users(pool);
     Optional<PoolConfig> next = Optional.empty();
     boolean replacing = false;
+    Optional<String> refusal = secretRefusal.get();
     if (pool.deleted() && users.isEmpty()) {
       pods.delete(pool);
       configMaps.delete(pool);
@@ -154,7 +159,7 @@ final class PoolReconciler implements AutoCloseable {
       next = Optional.of(planner.next(capacity, slot, assignments.uses(pool)).with(nodeStates));
       configMaps.write(pool, next.get(), assignments.ledger(capacity));
       pods.announce(capacity.nodes(), next.get());
-      replacing = pods.update(capacity.nodes(), slot);
+      replacing = refusal.isEmpty() && pods.update(capacity.nodes(), slot);
     }
     List<HolderStatus> seen =
         users.keySet().stream()
@@ -164,7 +169,7 @@ final class PoolReconciler implements AutoCloseable {
         settling
             .computeIfAbsent(pool.name(), _ -> new Debounce())
             .next(pool, seen, on.nanos().getAsLong());
-    return new PoolState(capacity, users, holdings, next, replacing);
+    return new PoolState(capacity, users, holdings, next, replacing, refusal);
   }
 
   @Override

@@ -35,6 +35,7 @@ final class LeaderParts {
 
   Reconcilers start(KubernetesClient client, Nodes nodes) {
     var events = new KubeEventRecorder(client, settings.pod(), probes.clock);
+    var token = new TokenSecret(client, settings.namespace(), probes.clock);
     DrainGuard drains =
         settings
             .guard()
@@ -62,6 +63,7 @@ final class LeaderParts {
             settings.seLinuxType(),
             new ClusterCa(client.getConfiguration().getCaCertFile()),
             settings::layout,
+            token::refusal,
             probes.observer,
             probes.peers,
             probes.surroundings,
@@ -87,9 +89,11 @@ final class LeaderParts {
             events,
             probes.clock),
         drains,
-        new TokenSecret(client, settings.namespace(), probes.clock),
+        token,
         new CrdCheck(client, events, probes.json, probes.pools.isPresent()),
-        () -> probes.pools.map(on -> new PoolLoop(on, client, nodes, events, reconcileMetrics)),
+        () ->
+            probes.pools.map(
+                on -> new PoolLoop(on, client, nodes, events, token::refusal, reconcileMetrics)),
         reconcileMetrics);
   }
 }

@@ -46,6 +46,7 @@ public enum EndpointReason implements Reason {
   TOO_MANY_NODES("TooManyNodes"),
   NODES_SHARE_ADDRESS("NodesShareAddress"),
   IMAGE_NOT_ALLOWED("ImageNotAllowed"),
+  SECRET_WRITE_FORBIDDEN("SecretWriteForbidden"),
   NOT_SUPPORTED("NotSupportedByProvider"),
   ANONYMOUS_ACCESS_OFF("AnonymousAccessOff"),
   HEALTH_CHECK_FORBIDDEN("HealthCheckForbidden"),

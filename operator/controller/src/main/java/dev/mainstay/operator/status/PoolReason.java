@@ -23,6 +23,7 @@ public enum PoolReason implements Reason {
   IPVS_MODE("IPVSMode"),
   ENDPOINT_NOT_FOUND("EndpointNotFound"),
   POLICY_MISSING("PolicyMissing"),
+  SECRET_WRITE_FORBIDDEN("SecretWriteForbidden"),
   RECONCILE_FAILED("ReconcileFailed"),
   SPEC_UNREADABLE("SpecUnreadable"),
   // A Service.

@@ -2,6 +2,7 @@ package dev.mainstay.operator.token;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
+import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken.Phase;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -12,11 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +53,17 @@ public final class TokenSecret {
    */
   private static final Pattern FORM = Pattern.compile("[0-9a-f]{64}");
 
+  /** The statuses of RBAC, of a quota, and of admission policies and webhooks. */
+  private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
+
   private static final Logger LOG = LoggerFactory.getLogger(TokenSecret.class);
 
   private final KubernetesClient client;
   private final String namespace;
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
+  private volatile Optional<String> refusal = Optional.empty();
+  private volatile boolean failed;
 
   public TokenSecret(KubernetesClient client, String namespace, Clock clock) {
     this.client = client;
@@ -64,10 +72,11 @@ public final class TokenSecret {
   }
 
   /**
-   * Reads both Secrets and writes them if necessary. A failure is only logged, because the virtual
+   * Reads both Secrets and writes them if necessary. A failure is not thrown, because the virtual
    * IPs do not depend on the token.
    */
   public void keep() {
+    failed = false;
     try {
       Optional<StatusToken> known = read(stored(NAME));
       // First: the token must not change while the nodes cannot be told.
@@ -83,20 +92,47 @@ public final class TokenSecret {
       LOG.atInfo().addKeyValue("name", NAME).log("status token is now {}", next.get().phase());
       publishDigests(next.get());
     } catch (KubernetesClientException e) {
+      failed = true;
       LOG.atWarn()
           .addKeyValue("name", NAME)
           .addKeyValue("error", RootCause.of(e))
-          .log("status token not looked after; tried again in a minute");
+          .log("status token not looked after; tried again in {} s", pause().toSeconds());
     }
+  }
+
+  /** The time until {@link #keep} is due again. */
+  public Duration pause() {
+    return Duration.ofSeconds(failed ? 10 : 60);
+  }
+
+  /** Cause and remedy while the API server refuses the digests. No pod may be replaced then. */
+  public Optional<String> refusal() {
+    return refusal;
   }
 
   private void publishDigests(StatusToken token) {
     String accepted = accepted(token);
-    Secret stored = stored(DIGESTS);
-    if (stored == null || !accepted.equals(stored.getData().get(ACCEPTED_KEY))) {
-      ServerSideApply.apply(
-          client, secret(namespace, DIGESTS).addToData(ACCEPTED_KEY, accepted).build());
+    try {
+      Secret stored = stored(DIGESTS);
+      if (stored == null || !accepted.equals(stored.getData().get(ACCEPTED_KEY))) {
+        ServerSideApply.apply(
+            client, secret(namespace, DIGESTS).addToData(ACCEPTED_KEY, accepted).build());
+      }
+      refusal = Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (REFUSALS.contains(e.getCode())) {
+        refusal = Optional.of(explain(e));
+      }
+      throw e;
     }
+  }
+
+  private String explain(KubernetesClientException e) {
+    String cause = e.getStatus() == null ? RootCause.of(e) : e.getStatus().getMessage();
+    return ("the operator cannot write Secret %s/%s, without which new agents refuse it, so it"
+            + " replaces no pod. Give its ServiceAccount the verbs get and patch on that Secret, as the"
+            + " chart's Role does, or exempt the Secret from a quota or policy. The API server says: %s.")
+        .formatted(namespace, DIGESTS, Excerpt.cut(cause, 500, "..."));
   }
 
   private @Nullable Secret stored(String name) {

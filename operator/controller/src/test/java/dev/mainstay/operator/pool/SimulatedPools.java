@@ -205,7 +205,7 @@ public final class SimulatedPools {
             .toList();
     List<HolderStatus> told =
         settling.computeIfAbsent(pool.name(), _ -> new Debounce()).next(pool, seen, time.nanos());
-    var state = new PoolState(capacity, users, told, next, false);
+    var state = new PoolState(capacity, users, told, next, false, Optional.empty());
     var status = Optional.of(PoolStatusFactory.of(state, 1, "mainstay-system", time));
     states.put(pool.name(), state);
     pools.put(

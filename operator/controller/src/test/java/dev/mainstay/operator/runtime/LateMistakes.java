@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.token.TokenSecret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,11 +58,19 @@ final class LateMistakes {
               "kubernetesService.enabled=true",
               user -> user.loop().refuse(Integer.MAX_VALUE, "GET", "endpoints", 403)::close));
 
+  private static final List<Mistake> RIGHTS =
+      List.of(
+          new Mistake(
+              EndpointReason.SECRET_WRITE_FORBIDDEN,
+              "the verbs get and patch",
+              LateMistakes::upgradeWithOldRole));
+
   /** Each group is followed in a cluster of its own. */
   static final List<Named<List<Mistake>>> GROUPS =
       List.of(
           named("the Service", SERVICE),
           named("addresses", ADDRESSES),
+          named("rights", RIGHTS),
           named("nodes and pods", NODES_AND_PODS));
 
   private LateMistakes() {}
@@ -182,5 +191,19 @@ final class LateMistakes {
         {'metadata': {'labels': {'mainstay.dev/endpoint': null}, 'annotations': null},
          'endpoints': [%s], 'ports': %s}"""
             .formatted(endpoints, first.path("ports")));
+  }
+
+  /** The second restart spares the test the pause before the next attempt. */
+  private static Runnable upgradeWithOldRole(User user) {
+    OperatorLoop loop = user.loop();
+    var before = loop.dataPlane();
+    var role = loop.refuse(Integer.MAX_VALUE, "PATCH", "secrets", 403);
+    loop.objects().delete(OperatorLoop.SECRETS, TokenSecret.DIGESTS);
+    loop.restart(Map.of("MAINSTAY_DATAPLANE_IMAGE", "mainstay/dataplane:next"));
+    return () -> {
+      assertThat(loop.dataPlane()).isEqualTo(before);
+      role.close();
+      loop.restart(Map.of());
+    };
   }
 }

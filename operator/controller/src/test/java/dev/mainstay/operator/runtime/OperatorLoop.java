@@ -43,6 +43,7 @@ final class OperatorLoop implements AutoCloseable {
   static final String CONFIG_MAPS = "/api/v1/namespaces/mainstay-system/configmaps";
   static final String DAEMON_SETS = "/apis/apps/v1/namespaces/mainstay-system/daemonsets";
   static final String PODS = "/api/v1/namespaces/mainstay-system/pods";
+  static final String SECRETS = "/api/v1/namespaces/mainstay-system/secrets";
   private static final String EVENTS = "/api/v1/namespaces/default/events";
 
   /**

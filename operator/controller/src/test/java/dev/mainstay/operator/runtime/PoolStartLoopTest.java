@@ -4,6 +4,7 @@ import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import dev.mainstay.operator.token.TokenSecret;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,32 @@ class PoolStartLoopTest {
                         "reconcile_seconds_count{controller=\"etcdtopology\""));
       }
       loop.eventually(() -> assertThat(loop.names(DAEMON_SETS)).contains(OPERAND));
+    }
+  }
+
+  @Test
+  void upgradeWithoutTheRightToTheDigestsChangesNoPod(@TempDir Path folder) throws Exception {
+    try (var loop = new OperatorLoop(folder)) {
+      // Given
+      loop.objects().delete(OperatorLoop.ENDPOINTS, "main");
+      new User(loop)
+          .put(
+              POOLS,
+              """
+          {'apiVersion': 'mainstay.dev/v1alpha1', 'kind': 'AddressPool', 'metadata': {'name': 'main'},
+           'spec': {'addresses': ['192.0.2.220']}}""");
+      loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class"));
+      loop.eventually(() -> assertThat(loop.names(DAEMON_SETS)).contains(OPERAND));
+      loop.refuse(Integer.MAX_VALUE, "PATCH", "secrets", 403);
+      loop.objects().delete(OperatorLoop.SECRETS, TokenSecret.DIGESTS);
+
+      // When
+      loop.restart(
+          Map.of("MAINSTAY_ADDRESS_POOLS", "class", "MAINSTAY_DATAPLANE_IMAGE", "mainstay/new:1"));
+
+      // Then
+      loop.awaitCondition(POOLS, "Stalled", "True SecretWriteForbidden");
+      assertThat(loop.dataPlane().toString()).contains(OPERAND).doesNotContain("mainstay/new");
     }
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The stand-in has no node authorizer. ServiceFaultsE2E asks as a real kubelet. */
@@ -117,6 +118,30 @@ class TokenSecretTest {
       // Then
       assertThat(writes.refused()).isZero();
     }
+  }
+
+  @ParameterizedTest(name = "status {0} holds the pods back: {1}")
+  @CsvSource({"403, true", "400, true", "422, true", "409, false", "404, false"})
+  void refusalLastsUntilTheDigestsAreWritten(int status, boolean holdsBack) {
+    // Given
+    store(KNOWN);
+    var secret = new TokenSecret(client, NAMESPACE, Clock.fixed(LATER, ZoneOffset.UTC));
+
+    // When
+    try (var _ = api.refuse("PATCH", "secrets", status)) {
+      secret.keep();
+    }
+
+    // Then
+    assertThat(secret.refusal().isPresent()).isEqualTo(holdsBack);
+    assertThat(secret.pause()).hasSeconds(10);
+
+    // When
+    secret.keep();
+
+    // Then
+    assertThat(secret.refusal()).isEmpty();
+    assertThat(secret.pause()).hasMinutes(1);
   }
 
   private void keep(Instant now) {

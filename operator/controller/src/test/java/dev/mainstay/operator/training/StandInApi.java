@@ -33,7 +33,12 @@ public final class StandInApi implements AutoCloseable {
 
   /** Such requests get the status 403, until the result is closed. */
   public Refusal forbid(String method, String resources) {
-    var refusal = new Refusal(method, resources, 403, Integer.MAX_VALUE);
+    return refuse(method, resources, 403);
+  }
+
+  /** The same with another status. */
+  public Refusal refuse(String method, String resources, int status) {
+    var refusal = new Refusal(method, resources, status, Integer.MAX_VALUE);
     server.refuse(refusal);
     return refusal;
   }

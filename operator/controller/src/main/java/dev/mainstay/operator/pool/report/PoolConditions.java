@@ -20,7 +20,12 @@ import java.util.stream.Collectors;
 record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
   void putInto(ConditionSet conditions) {
     Optional<Problem> stalled =
-        state.capacity().problem().filter(_ -> !state.pool().deleted()).or(this::inUse);
+        state
+            .capacity()
+            .problem()
+            .filter(_ -> !state.pool().deleted())
+            .or(this::secretRefused)
+            .or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
     Line available = available();
     Optional<Problem> badlyHeld =
@@ -50,6 +55,10 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
     return problem
         .map(found -> new Line(with, found.reason(), found.message()))
         .orElse(new Line(without, PoolReason.AS_EXPECTED, fine));
+  }
+
+  private Optional<Problem> secretRefused() {
+    return state.secretRefusal().map(cause -> problem(PoolReason.SECRET_WRITE_FORBIDDEN, cause));
   }
 
   private Optional<Problem> inUse() {

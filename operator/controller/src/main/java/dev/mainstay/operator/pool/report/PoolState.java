@@ -20,13 +20,15 @@ import java.util.TreeMap;
  * @param users by address in use, its Services
  * @param next the configuration that was written; empty without a slot
  * @param replacing whether pods run an old template
+ * @param secretRefusal why the Secret that new agents need cannot be written
  */
 public record PoolState(
     PoolCapacity capacity,
     SortedMap<IpAddress, List<Request>> users,
     List<HolderStatus> holdings,
     Optional<PoolConfig> next,
-    boolean replacing) {
+    boolean replacing,
+    Optional<String> secretRefusal) {
   public Pool pool() {
     return capacity.pool();
   }

@@ -77,7 +77,7 @@ public final class Reconcilers implements AutoCloseable {
     operator.register(new ControlPlaneEndpointReconciler(endpoint));
     operator.register(etcd);
     // The Secret must exist before the pods that mount it. Otherwise the kubelet tries again only
-    // after a minute.
+    // after a minute. The first reconcile must also know whether it was refused.
     token.keep();
     start();
     pools = startPools.get();
@@ -88,7 +88,7 @@ public final class Reconcilers implements AutoCloseable {
             new PeriodicTask(
                 "nodes", ROUND, () -> endpoint.nodes().warnOfOversized(endpoint.events())),
             new PeriodicTask("drain guard", ROUND, drains::cleanUp),
-            new PeriodicTask("status token", Duration.ofMinutes(1), token::keep));
+            new PeriodicTask("status token", token.pause(), token::pause, token::keep));
   }
 
   private void start() {
