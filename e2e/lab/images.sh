@@ -6,6 +6,7 @@ set -euo pipefail
 
 KUBERNETES_VERSION=1.34.3
 KUBERNETES_PREVIOUS=1.33.4
+KUBERNETES_NEXT=1.37.3
 GO_IMAGE="mainstay/lab-go:dev"
 BIN="$ROOT/e2e/target/bin"
 mkdir -p "$ROOT/e2e/target/lab"
@@ -112,6 +113,7 @@ save_pods() {
     docker tag "$pods" "lab.invalid/$name"
     names+=("lab.invalid/$name")
   done
+  [[ -z $own_etcd ]] || docker tag "$own_etcd" "lab.invalid/etcd:$etcd"
   docker save -o "$1/pods.tar" "${names[@]}"
   docker rmi "${names[@]}" >/dev/null
 }
@@ -128,11 +130,12 @@ node_packages() {
   build mainstay/lab-node-packages:dev node --target packages
 }
 
-# nodes TAG
+# nodes TAG [IMAGE OF ANOTHER ETCD]
 nodes() {
-  local tag=$1
+  local tag=$1 own_etcd=${2:-} etcd_programs=${2:-mainstay/lab-etcd:dev}
   side_by_side node_programs node_packages
-  build "mainstay/lab-pods:$tag" pods --build-arg "TAG=$tag" "mainstay/lab-kubernetes:$tag" mainstay/lab-etcd:dev
+  build "mainstay/lab-pods:$tag" pods --build-arg "TAG=$tag" --build-arg "ETCD=$etcd_programs" \
+    "mainstay/lab-kubernetes:$tag" "$etcd_programs"
   build "mainstay/lab-node:$tag" node --build-arg "TAG=$tag" --before save_pods \
     "mainstay/lab-pods:$tag" mainstay/lab-{helm,crictl}:dev
 }
@@ -169,6 +172,15 @@ case $1 in
     nodes "$KUBERNETES_PREVIOUS"
     build mainstay/lab-kubernetes-previous:dev kubernetes-previous --build-arg "TAG=$KUBERNETES_PREVIOUS" \
       "mainstay/lab-node:$KUBERNETES_PREVIOUS" mainstay/lab-kubernetes:dev
+    ;;
+  kubernetes-next)
+    KUBERNETES_VERSION=$KUBERNETES_NEXT
+    build_with_go mainstay/lab-etcd-next:dev etcd-next
+    nodes next mainstay/lab-etcd-next:dev
+    ;;
+  prometheus-operator)
+    prometheus
+    build_with_go mainstay/lab-prometheus-operator:dev prometheus-operator mainstay/lab-prometheus:dev
     ;;
   test-tools) side_by_side store_and_checks prometheus old_nft ;;
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;

@@ -19,6 +19,9 @@
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
 #   kubernetes VERSION  nodes with another version; tests use them with MAINSTAY_KUBERNETES=VERSION
 #   kubernetes-previous  nodes with the previous minor version, which kubeadm can upgrade (for make e2e-all)
+#   kubernetes-next  nodes with a newer version, and the etcd that its kubeadm asks for (for make e2e-all)
+#   prometheus-operator  the Prometheus operator from its Go module, with Prometheus (for make e2e-all)
+#   release the files of make release, in e2e/target/lab/release (for make e2e-all)
 #   vm      qemu with a Debian 13 (for make test-vm)
 #   all     engine, base, images
 set -euo pipefail
@@ -26,8 +29,12 @@ set -euo pipefail
 
 case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
+  release)
+    version=$(sed -n 's/^version: //p' "$ROOT/helm/mainstay/Chart.yaml")
+    bash "$ROOT/operator/images/release.sh" "$version" registry.example.com e2e/target/lab/release
+    ;;
   images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
-  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | ansible | browser | helm4 | kubernetes | kubernetes-previous | vm)
+  nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | ansible | browser | helm4 | kubernetes | kubernetes-previous | kubernetes-next | prometheus-operator | vm)
     bash "$LAB/base.sh" && bash "$LAB/images.sh" "$@"
     ;;
   all)

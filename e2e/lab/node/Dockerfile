@@ -12,7 +12,7 @@ FROM mainstay/lab-pods:$TAG AS pods
 FROM packages
 COPY --from=mainstay/lab-helm:dev /out /usr/local/bin
 COPY --from=mainstay/lab-crictl:dev /out /usr/local/bin
-COPY --from=mainstay/lab-etcd:dev /out/etcdctl /out/etcdutl /usr/local/bin/
+COPY --from=pods /usr/local/bin/etcdctl /usr/local/bin/etcdutl /usr/local/bin/
 COPY --from=kubernetes /out/node /usr/local/bin
 COPY --from=pods /etc/lab /etc/lab
 COPY containerd.toml /etc/containerd/config.toml
