@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes chart and image of the version from which OperatorUpgradeE2E upgrades: the chart below
 # e2e/target/lab/previous, the image as mainstay/mainstay:previous-COMMIT.
-# MAINSTAY_PREVIOUS names a commit or a tag. The default is the last tag of a release, or else b410acc0.
+# MAINSTAY_PREVIOUS names a version of e2e/versions.txt, a commit or a tag. The default is the last version there.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -21,9 +21,10 @@ package() {
 }
 
 cd "$ROOT"
-wanted=${MAINSTAY_PREVIOUS:-$(git describe --tags --abbrev=0 --match 'v*' HEAD^ 2>/dev/null || echo b410acc0)}
-commit=$(git rev-parse --quiet --verify "$wanted^{commit}") ||
-  die 3 "this clone has no commit $wanted. Check MAINSTAY_PREVIOUS, or run: git fetch --unshallow --tags"
+wanted=${MAINSTAY_PREVIOUS:-$(awk '/^[0-9]/ {last = $1} END {print last}' e2e/versions.txt)}
+listed=$(awk -v version="$wanted" '$1 == version {print $2}' e2e/versions.txt)
+commit=$(git rev-parse --quiet --verify "${listed:-$wanted}^{commit}") ||
+  die 3 "this clone does not have $wanted. Compare MAINSTAY_PREVIOUS with e2e/versions.txt, or run: git fetch --unshallow"
 image=mainstay/mainstay:previous-${commit:0:8}
 folder=$ROOT/e2e/target/lab/previous
 rm -rf "$folder"
@@ -37,3 +38,4 @@ else
   step "build its image" bash operator/images/build.sh "$image"
 fi
 echo "${commit:0:8}" >commit
+sed -n "s/ ${commit:0:8}\$//p" "$ROOT/e2e/versions.txt" >version

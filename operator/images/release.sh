@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# release.sh VERSION REGISTRY: writes everything that a release needs into dist/. Nothing is pushed.
+# release.sh VERSION REGISTRY [FOLDER]: replaces FOLDER, by default dist, with everything that a release needs.
+# Nothing is pushed.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=/dev/null
 . operator/images/platform.sh
-version=${1:-} registry=${2:-}
+version=${1:-} registry=${2:-} dist=${3:-dist}
 registry=${registry%/}
 if [[ ! $version =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?$ || -z $registry ]]; then
   echo "Example: make release VERSION=1.2.3 REGISTRY=ghcr.io/example" >&2
@@ -17,25 +18,24 @@ if [[ -z ${notes//[[:space:]]/} ]]; then
   exit 1
 fi
 image=$registry/mainstay:$version
-path=$(sed -E 's#^([^/]*[.:][^/]*|localhost)/##' <<<"$image") # what global.imageRegistry keeps
 make --no-print-directory images
 built=$(local_image)
 arch=$(docker image inspect -f '{{.Architecture}}' "$built")
 
-rm -rf dist
-mkdir dist
+rm -rf "$dist"
+mkdir -p "$dist"
 staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT
 
 echo "image"
 docker tag "$built" "$image"
 bash operator/images/bundle.sh "$staged/image.tar" "$image" >/dev/null
-gzip -1 <"$staged/image.tar" >"dist/mainstay-$version-image-$arch.tar.gz"
+gzip -1 <"$staged/image.tar" >"$dist/mainstay-$version-image-$arch.tar.gz"
 docker run --rm --entrypoint dpkg-query "$built" -W -f '${Package} ${Version}\n' \
-  >"dist/mainstay-$version-debian-packages-$arch.txt"
+  >"$dist/mainstay-$version-debian-packages-$arch.txt"
 # The Java runtime is a part of this package, made with jlink.
 docker run --rm --entrypoint cat "$built" /opt/java/debian-package \
-  >>"dist/mainstay-$version-debian-packages-$arch.txt"
+  >>"$dist/mainstay-$version-debian-packages-$arch.txt"
 
 echo "chart"
 cp -r helm/mainstay "$staged/mainstay"
@@ -43,48 +43,60 @@ sed -i "s/^version: .*/version: $version/; s/^appVersion: .*/appVersion: \"$vers
 sed -i "s|repository: mainstay/mainstay|repository: $registry/mainstay|; s/tag: dev\$/tag: \"$version\"/" \
   "$staged/mainstay/values.yaml"
 sed -i "s|\"mainstay/mainstay\"|\"$registry/mainstay\"|; s/\`\"dev\"\`/\`\"$version\"\`/" "$staged/mainstay/README.md"
-tar -C "$staged" --sort=name --owner=0 --group=0 --numeric-owner -czf "dist/mainstay-$version.tgz" mainstay
+tar -C "$staged" --sort=name --owner=0 --group=0 --numeric-owner -czf "$dist/mainstay-$version.tgz" mainstay
+
+echo "manual"
+tar --sort=name --owner=0 --group=0 --numeric-owner -czf "$dist/mainstay-$version-docs.tar.gz" \
+  CHANGELOG.md SECURITY.md docs support
 
 for crd in crds/generated/*.yaml; do
   echo ---
   cat "$crd"
-done >"dist/mainstay-$version-crds.yaml"
+done >"$dist/mainstay-$version-crds.yaml"
 
 echo "list of the Java libraries"
 bash e2e/lab/run.sh ./mvnw -B -ntp -q -pl operator/controller,operator/backup -am -DskipTests package \
   org.cyclonedx:cyclonedx-maven-plugin:2.9.3:makeBom -DoutputFormat=json -DoutputName=bom -DincludeTestScope=false </dev/null
-sed "s/[0-9.]*-SNAPSHOT/$version/g" operator/controller/target/bom.json >"dist/mainstay-$version-sbom.json"
-sed "s/[0-9.]*-SNAPSHOT/$version/g" operator/backup/target/bom.json >"dist/mainstay-$version-backup-sbom.json"
+# The POM has another version if this is a release candidate.
+with_version() {
+  sed -E -e "s#(pkg:maven/dev\.mainstay/[^@]*@)[^?\"]*#\1$version#" \
+    -e "/\"group\" : \"dev\.mainstay\"/,/\"version\"/ s/(\"version\" : \")[^\"]*/\1$version/" "$1"
+}
+with_version operator/controller/target/bom.json >"$dist/mainstay-$version-sbom.json"
+with_version operator/backup/target/bom.json >"$dist/mainstay-$version-backup-sbom.json"
 
-printf '%s\n' "$notes" | sed '1{/^$/d}' >dist/RELEASE_NOTES.md
-cat >dist/INSTALL.md <<TEXT
+printf '%s\n' "$notes" | sed '1{/^$/d}' >"$dist/RELEASE_NOTES.md"
+cat >"$dist/INSTALL.md" <<TEXT
 # Install Mainstay $version
 
-The nodes need the image \`$image\`. If they cannot pull it, push it to a registry
-of yours, and add \`--set global.imageRegistry=REGISTRY\` to the helm command below:
+Check the files, and unpack the chart and the manual:
+
+    sha256sum -c --ignore-missing SHA256SUMS
+    mkdir helm && tar -xzf mainstay-$version.tgz -C helm
+    tar -xzf mainstay-$version-docs.tar.gz
+
+The nodes need the image \`$image\`. If they cannot pull it, push it to a registry of yours:
 
     docker load -i mainstay-$version-image-ARCH.tar.gz
-    docker tag $image REGISTRY/$path
-    docker push REGISTRY/$path
+    docker tag $image REGISTRY/mainstay:$version
+    docker push REGISTRY/mainstay:$version
 
 Without a registry, on each control-plane node instead:
 
     gunzip -c mainstay-$version-image-ARCH.tar.gz | ctr -n k8s.io images import -
 
-ARCH is amd64 or arm64. CRI-O has no ctr: see docs/install.md. Then install the chart, or upgrade to it:
+ARCH is amd64 or arm64. CRI-O has no ctr: see docs/install.md.
 
-    helm upgrade --install mainstay mainstay-$version.tgz --namespace mainstay-system --create-namespace \\
-      --reset-then-reuse-values
-    kubectl label --overwrite namespace mainstay-system pod-security.kubernetes.io/enforce=privileged
+**To install**, follow docs/production.md in this folder, without \`make push\`. \`image.repository\` is
+\`$registry/mainstay\`, or \`REGISTRY/mainstay\` if you have pushed the image.
 
-An upgrade keeps the values that you have set. If you have set the tags of the images, as \`make push\` says, add:
+**To upgrade**, read CHANGELOG.md for each version after yours. This command keeps your other values, so push the image to
+the repository that your pods use now:
 
-    --set-string operator.image.tag=$version --set-string dataplane.image.tag=$version
+    helm upgrade mainstay helm/mainstay --namespace mainstay-system --reset-then-reuse-values --set-string image.tag=$version
 
 The chart contains the CRDs. To manage them yourself, apply \`mainstay-$version-crds.yaml\` with
 \`kubectl apply --server-side\` first, and add \`--set crds.enabled=false\`.
-
-The notes that Helm prints have the next commands. \`sha256sum -c --ignore-missing SHA256SUMS\` checks the files.
 TEXT
-(cd dist && sha256sum -- * >"$staged/sums" && mv "$staged/sums" SHA256SUMS)
-ls -lh dist
+(cd "$dist" && sha256sum -- * >"$staged/sums" && mv "$staged/sums" SHA256SUMS)
+ls -lh "$dist"

@@ -9,13 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The version whose chart and image {@code e2e/lab/previous.sh} has made. */
-record PreviousVersion(String commit) {
+/**
+ * The version whose chart and image {@code e2e/lab/previous.sh} has made.
+ *
+ * @param version empty for a commit that {@code e2e/versions.txt} does not list
+ */
+record PreviousVersion(String commit, String version) {
   private static final Path FOLDER = Checkout.root().resolve("e2e/target/lab/previous");
 
   static PreviousVersion read() {
     try {
-      return new PreviousVersion(Files.readString(FOLDER.resolve("commit")).strip());
+      return new PreviousVersion(
+          Files.readString(FOLDER.resolve("commit")).strip(),
+          Files.readString(FOLDER.resolve("version")).strip());
     } catch (IOException e) {
       throw new LabException("the previous version is missing. Run: bash e2e/lab/previous.sh", e);
     }
@@ -23,11 +29,11 @@ record PreviousVersion(String commit) {
 
   /** It has no pools, no backups and no lifetimes of addresses, and it redirects by NAT. */
   boolean isFirst() {
-    return commit.equals("a90f22d9");
+    return version.equals("0.1.0");
   }
 
   boolean poolCrashesOldNft() {
-    return commit.equals("b410acc0");
+    return version.equals("0.2.0");
   }
 
   String image() {
