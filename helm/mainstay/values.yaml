@@ -1,5 +1,11 @@
 # Every value is described in values.schema.json; an unknown or misspelt one is refused.
 
+# The image of the operator and of the data plane. Each of the two values wins over that of operator.image
+# and dataplane.image, unless it is empty. A digest there wins over this tag.
+image:
+  repository: ""
+  tag: ""
+
 operator:
   image:
     repository: mainstay/mainstay

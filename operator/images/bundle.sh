@@ -13,13 +13,11 @@ docker save -o "$file" "$image" || {
   exit 1
 }
 
-tag=${image##*:} options=""
-[[ $tag == dev ]] || options=" --set-string operator.image.tag=$tag --set-string dataplane.image.tag=$tag"
 cat <<TEXT
 $file has the image for $(platform_of "$image") ($(du -h "$file" | cut -f1)). On each control-plane node:
   ctr -n k8s.io images import $(basename "$file")
 or, with CRI-O:
   skopeo copy docker-archive:$(basename "$file") containers-storage:docker.io/$image
-Then install the chart (docs/install.md has two more values for CRI-O):
-  helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace$options
+Then follow docs/production.md, with this option for the image:
+  --set-string image.repository=docker.io/${image%:*},image.tag=${image##*:}
 TEXT

@@ -1,4 +1,5 @@
 # How many etcd members this cluster can still lose.
+# Applied over production.yaml, it turns backups and the drain guard off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

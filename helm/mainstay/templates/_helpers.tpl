@@ -27,7 +27,7 @@ mainstay.dev/component: operator
 
 {{/* Takes the root context and an image. global.imageRegistry replaces the registry of the
 repository, if it names one: a first part with a dot or a port, or localhost. */}}
-{{- define "mainstay.image" -}}
+{{- define "mainstay.imageName" -}}
 {{- $image := index . 1 -}}
 {{- $repository := $image.repository -}}
 {{- with (index . 0).Values.global.imageRegistry -}}
@@ -38,6 +38,20 @@ repository, if it names one: a first part with a dot or a port, or localhost. */
 {{- else -}}
 {{ $repository }}:{{ $image.tag }}
 {{- end -}}
+{{- end }}
+
+{{/* The same for operator.image or dataplane.image. The values below image win, unless they are empty. */}}
+{{- define "mainstay.image" -}}
+{{- $root := index . 0 -}}
+{{- $own := index . 1 -}}
+{{- $shared := $root.Values.image | default dict -}}
+{{- if regexMatch ":[^/]*$|//|/$" ($shared.repository | default "") -}}
+{{- fail (printf "image.repository is %q, but takes only registry and name, such as registry.example.com/mainstay. Leave out https://, and put the tag into image.tag." $shared.repository) -}}
+{{- end -}}
+{{- include "mainstay.imageName" (list $root (dict
+  "repository" ($shared.repository | default $own.repository)
+  "tag" ($shared.tag | default $own.tag)
+  "digest" $own.digest)) -}}
 {{- end }}
 
 {{/* Names of the global pull secrets, given as names or as objects, and of the chart's own, as JSON. */}}

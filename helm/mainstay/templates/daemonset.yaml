@@ -130,7 +130,7 @@ spec:
         - name: HOST_IPS
           valueFrom: {fieldRef: {fieldPath: status.hostIPs}}
         - {name: MAINSTAY_DATAPLANE_IMAGE, value: {{ include "mainstay.image" (list . .Values.dataplane.image) | quote }}}
-        - {name: MAINSTAY_KUBE_VIP_IMAGE, value: {{ include "mainstay.image" (list . .Values.kubeVip.image) | quote }}}
+        - {name: MAINSTAY_KUBE_VIP_IMAGE, value: {{ include "mainstay.imageName" (list . .Values.kubeVip.image) | quote }}}
         {{- with .Values.dataplane.image.allowedRepositories }}
         - {name: MAINSTAY_DATAPLANE_REPOSITORIES, value: {{ join "," . | quote }}}
         {{- end }}

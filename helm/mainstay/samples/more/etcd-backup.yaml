@@ -1,4 +1,5 @@
 # etcd.yaml with backups that reach back a week. It needs the chart's value backup.enabled=true.
+# Applied over production.yaml, it turns the drain guard off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

@@ -1,5 +1,6 @@
 # etcd.yaml with the drain guard: the drain of a control-plane node ends only when the node may be
 # switched off. It needs the chart's value maintenance.enabled=true.
+# Applied over production.yaml, it turns backups off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

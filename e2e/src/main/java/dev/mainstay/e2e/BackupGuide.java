@@ -44,13 +44,15 @@ public final class BackupGuide {
   public String addStore(Store store) {
     LabNode node = guide.nodeWithChart();
     store.installAge(node);
-    var _ = guide.run(store.variables() + guide.block("Name the store"), node);
+    var _ =
+        guide.run(
+            store.variables() + new Guide("production.md", cluster).block("Name the store"), node);
     awaitIdle();
     return guide.run("cat key.txt", node) + "\n";
   }
 
   /** The first backup is followed by a second one at once, which compares two members. */
-  private void awaitIdle() {
+  public void awaitIdle() {
     mainstay.replicas().awaitRolledOut();
     mainstay.awaitEtcd(
         "every node was looked after, and no backup is being taken",

@@ -26,4 +26,14 @@ public final class Checkout {
       throw new LabException("cannot read sample " + file, e);
     }
   }
+
+  /** The version of the chart. */
+  public static String version() {
+    try {
+      return Files.readString(root().resolve("helm/mainstay/Chart.yaml"))
+          .replaceAll("(?s).*\nversion: (\\S+).*", "$1");
+    } catch (IOException e) {
+      throw new LabException("cannot read the chart", e);
+    }
+  }
 }

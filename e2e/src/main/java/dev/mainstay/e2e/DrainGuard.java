@@ -21,6 +21,15 @@ public record DrainGuard(Mainstay mainstay, String topology) {
     this(mainstay, "main");
   }
 
+  /** Creates the EtcdTopology "main" with the guard. The chart needs {@link #RIGHTS}. */
+  public void create() {
+    mainstay.cluster().apply(Checkout.sample("more/etcd-drain-guard.yaml"));
+    var _ =
+        await(
+            "the nodes are guarded",
+            disruption -> disruption.at("/guard/reason").asText().equals("Guarded"));
+  }
+
   /** Follows {@code docs/maintenance.md}, and then waits like {@link #awaitIdle}. */
   public void turnOn() {
     var guide = new Guide("maintenance.md", mainstay.cluster());

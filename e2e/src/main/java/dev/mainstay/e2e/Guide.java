@@ -97,6 +97,23 @@ public final class Guide {
         .orElseThrow(() -> new LabException("the page has no block \"" + comment + "\""));
   }
 
+  /** Returns the commands of the block at this position. */
+  public String block(int position) {
+    return blocks.get(position);
+  }
+
+  /** Provides the chart, and the image under the name that the pages use. */
+  public void prepareInstallation() {
+    var _ = nodeWithChart();
+    NextImage.tag(cluster, Mainstay.IMAGE, "registry.example.com/mainstay:" + Checkout.version());
+  }
+
+  /** Waits for the address, a backup and the drain guard, as {@code docs/production.md} says. */
+  public static void awaitProduction(KubeadmCluster cluster) {
+    var page = new Guide("production.md", cluster);
+    var _ = page.run(page.block("See that it runs"), cluster.liveControlPlaneNode());
+  }
+
   /** Copies the chart to a node, to the path that the pages use, and returns that node. */
   public LabNode nodeWithChart() {
     return nodeWithChart(Checkout.root().resolve(CHART));

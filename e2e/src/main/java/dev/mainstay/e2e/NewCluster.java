@@ -11,6 +11,8 @@ import java.util.List;
 /** A cluster that is created step by step with the commands of {@code docs/new-cluster.md}. */
 public final class NewCluster {
   private static final Duration JOIN_LIMIT = Duration.ofMinutes(4);
+  private static final int INSTALL = 3;
+  private static final int APPLY = 4;
 
   private final KubeadmCluster cluster;
   private final Guide guide;
@@ -66,16 +68,20 @@ public final class NewCluster {
         .orThrow("kubeadm join on " + node.name());
   }
 
-  /**
-   * Creates the resource with which Mainstay takes over the address. Mainstay must be installed.
-   */
-  public void protect() {
-    var _ = guide.run(3);
+  /** Installs the chart with the values for production. The machines need Mainstay's image. */
+  public void install() {
+    guide.prepareInstallation();
+    var _ = guide.run(INSTALL);
   }
 
-  /** Creates the EtcdTopology with the drain guard. The chart needs {@link DrainGuard#RIGHTS}. */
-  public void guardDrains() {
-    var _ = guide.run(4);
+  /** Applies the resources, with which Mainstay takes over the address. */
+  public void protect() {
+    var _ = guide.run(APPLY);
+  }
+
+  /** The commands of {@link #install} and {@link #protect}. */
+  public String installation() {
+    return guide.block(INSTALL) + guide.block(APPLY);
   }
 
   private boolean ipv6Only() {

@@ -6,7 +6,6 @@ import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
-import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.clients.Ledger;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.lab.Etcdctl;
@@ -62,7 +61,7 @@ record ChaosCluster(Mainstay mainstay, Ledger ledger, List<String> addresses) {
             "addressPools.enabled=true",
             "kubernetesService.enabled=true");
     cluster.apply(mainstay.endpointSample());
-    NewCluster.on(cluster).guardDrains();
+    new DrainGuard(mainstay).create();
     mainstay.awaitSettled(3, 1, LIMIT);
 
     progress.accept("creating pools and Services");

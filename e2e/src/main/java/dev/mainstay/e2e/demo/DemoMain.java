@@ -1,11 +1,10 @@
 package dev.mainstay.e2e.demo;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
-import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
-import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Failovers;
+import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NewCluster;
@@ -35,11 +34,7 @@ import java.util.List;
  */
 public final class DemoMain {
   private static final String NAME = "demo";
-  private static final String FEATURES =
-      "addressPools.enabled=true,backup.enabled=true,"
-          + DrainGuard.RIGHTS
-          + ","
-          + Mainstay.SERVICE_GUARD;
+  private static final String POOLS = "addressPools.enabled=true";
   private static final Duration CALM_LIMIT = Duration.ofSeconds(10);
   private static final Duration LONG = Duration.ofMinutes(4);
 
@@ -74,21 +69,19 @@ public final class DemoMain {
         });
     print(cluster.kubectl("get", "nodes").orThrow("get nodes"));
 
-    step("Installing Mainstay: helm install mainstay helm/mainstay --set " + FEATURES);
-    Mainstay mainstay = Mainstay.install(cluster, FEATURES);
+    step("Installing Mainstay with backups and guards; the nodes have the image already");
+    print(made.installation());
+    made.install();
+    made.protect();
+    Guide.awaitProduction(cluster);
+    Mainstay mainstay = Mainstay.installed(cluster);
 
-    step("Applying the two resources, from helm/mainstay/samples/");
-    String topology = Checkout.sample("more/etcd-drain-guard.yaml");
-    print(mainstay.endpointSample());
-    print(topology);
-    // The first node already has the address and keeps it.
-    cluster.apply(mainstay.endpointSample());
-    cluster.apply(topology);
+    step("Giving a Service an address, with the chart's " + POOLS + " (docs/services.md)");
+    mainstay.set(POOLS);
     mainstay.awaitSettled(3, 1, LONG);
-    step("Giving a Service an address and turning backups on (docs/services.md, docs/backup.md)");
     LabNode holder = mainstay.holder();
     LabNode worker = cluster.node("worker-1");
-    Parallel.run(() -> serve(cluster, holder, worker), new BackupGuide(mainstay)::turnOn);
+    serve(cluster, holder, worker);
     System.out.println();
     print(
         Conditions.find(mainstay.etcd().path("status"), "BackupRestorable")

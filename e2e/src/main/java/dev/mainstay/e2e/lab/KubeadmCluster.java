@@ -153,6 +153,11 @@ public final class KubeadmCluster {
     LabDocker.write(node.containerId(), files);
   }
 
+  /** Copies a file of this machine into a folder of a node. */
+  public void copy(LabNode node, Path file, String folder) {
+    LabDocker.copy(node.containerId(), file, folder);
+  }
+
   /** Runs kubectl as cluster-admin on a control-plane node whose API server answers. */
   public ExecResult kubectl(String... args) {
     List<String> command = new ArrayList<>(List.of("kubectl"));

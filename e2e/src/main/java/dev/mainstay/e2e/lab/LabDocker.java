@@ -98,6 +98,21 @@ final class LabDocker {
     delete(archive);
   }
 
+  /** Copies a file of any size into a folder of a container. */
+  static void copy(String containerId, Path file, String folder) {
+    try (InputStream in = Files.newInputStream(file)) {
+      Path archive =
+          archive(List.of(new Packed(folder + "/" + file.getFileName(), Files.size(file), in)));
+      try {
+        send(containerId, archive);
+      } finally {
+        delete(archive);
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot read " + file, e);
+    }
+  }
+
   /** Unpacks an archive in a running or stopped container. Docker cannot write to tmpfs mounts. */
   static void send(String containerId, Path archive) {
     try (InputStream in = Files.newInputStream(archive)) {

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.marcnuri.helm.Helm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Renders the chart of this repository like {@code helm template}. */
@@ -52,6 +54,24 @@ public final class Chart {
     values.forEach(command::set);
     // The result is null if there is no object.
     return documents(Objects.toString(command.call(), ""));
+  }
+
+  /** Copies the chart into a folder, replaces a text in one file, and returns the copy. */
+  public static Path edited(Path folder, String file, String text, String replacement)
+      throws IOException {
+    Path copy = copyTo(folder.resolve("mainstay"));
+    Files.writeString(
+        copy.resolve(file), Files.readString(FOLDER.resolve(file)).replace(text, replacement));
+    return copy;
+  }
+
+  static Path copyTo(Path copy) throws IOException {
+    try (Stream<Path> files = Files.walk(FOLDER)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(FOLDER.relativize(file)));
+      }
+    }
+    return copy;
   }
 
   public static List<JsonNode> ofKind(List<JsonNode> objects, String kind) {

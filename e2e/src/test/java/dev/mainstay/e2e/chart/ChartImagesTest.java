@@ -1,12 +1,14 @@
 package dev.mainstay.e2e.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests from which registry the images come, and which pull Secrets are used. */
 class ChartImagesTest {
@@ -100,5 +102,78 @@ class ChartImagesTest {
 
     // Then
     assertThat(pod.at("/containers/0/image").asText()).isEqualTo("mainstay/mainstay@" + digest);
+  }
+
+  @ParameterizedTest(name = "repository {0}, tag {1}, registry {2}")
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          REPOSITORY,    TAG, REGISTRY,  OPERATOR,        DATA_PLANE
+          '',            '',  '',        own/op:a,        own/dp:b
+          host:5000/one, v1,  '',        host:5000/one:v1, host:5000/one:v1
+          one,           '',  '',        one:a,           one:b
+          '',            v1,  '',        own/op:v1,       own/dp:v1
+          host:5000/one, v1,  localhost, localhost/one:v1, localhost/one:v1
+          """)
+  void sharedValuesWinWhereTheyAreSet(
+      String repository, String tag, String registry, String operator, String dataPlane) {
+    // When
+    JsonNode pod =
+        Chart.podOf(
+            Chart.render(
+                Map.of(
+                    "image.repository",
+                    repository,
+                    "image.tag",
+                    tag,
+                    "global.imageRegistry",
+                    registry,
+                    "operator.image.repository",
+                    "own/op",
+                    "operator.image.tag",
+                    "a",
+                    "dataplane.image.repository",
+                    "own/dp",
+                    "dataplane.image.tag",
+                    "b",
+                    "backup.enabled",
+                    true)));
+
+    // Then
+    Map<String, String> environment = Chart.environment(pod.at("/containers/0"));
+    assertThat(pod.at("/containers/0/image").asText()).isEqualTo(operator);
+    assertThat(pod.findValuesAsText("image")).containsOnly(operator, dataPlane);
+    assertThat(environment).containsEntry("MAINSTAY_DATAPLANE_IMAGE", dataPlane);
+    assertThat(environment.get("MAINSTAY_BACKUP")).contains('"' + operator + '"');
+    assertThat(environment.get("MAINSTAY_KUBE_VIP_IMAGE")).contains("/kube-vip:v1.");
+  }
+
+  @Test
+  void digestWinsOverTheSharedTag() {
+    // Given
+    String digest = "sha256:" + "0a".repeat(32);
+
+    // When
+    JsonNode pod =
+        Chart.podOf(
+            Chart.render(
+                Map.of(
+                    "operator.image.digest",
+                    digest,
+                    "image.repository",
+                    "one",
+                    "image.tag",
+                    "v1")));
+
+    // Then
+    assertThat(pod.findValuesAsText("image")).containsOnly("one@" + digest, "one:v1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"host:5000/mainstay:1", "https://host/mainstay", "host/", "host:5000"})
+  void mistypedRepositoryIsRefusedWithARemedy(String repository) {
+    assertThatThrownBy(() -> Chart.render(Map.of("image.repository", repository)))
+        .hasMessageContainingAll(repository, "put the tag into image.tag");
   }
 }

@@ -3,7 +3,6 @@ package dev.mainstay.e2e.chart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** A chart that has Mainstay's chart as its dependency. */
 public final class ParentChart {
@@ -32,12 +31,7 @@ public final class ParentChart {
         %s: {enabled: true}
         """
             .formatted(alias));
-    Path copy = Files.createDirectory(folder.resolve("charts")).resolve("mainstay");
-    try (Stream<Path> files = Files.walk(Chart.FOLDER)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, copy.resolve(Chart.FOLDER.relativize(file)));
-      }
-    }
+    var _ = Chart.copyTo(Files.createDirectory(folder.resolve("charts")).resolve("mainstay"));
     return folder;
   }
 }

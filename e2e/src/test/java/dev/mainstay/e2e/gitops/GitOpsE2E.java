@@ -4,7 +4,9 @@ import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
 import dev.mainstay.e2e.Pods;
@@ -41,9 +43,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GitOpsE2E {
   private static final String NAME = "flux";
-  private static final String PARTS = "gitops/flux/mainstay.yaml";
-  private static final String RELEASE = "gitops/flux/operator/release.yaml";
-  private static final String ENDPOINT = "gitops/control-plane/endpoint.yaml";
+  private static final String PARTS = "gitops/production/flux/mainstay.yaml";
+  private static final String RELEASE = "gitops/production/flux/operator/release.yaml";
+  private static final String ENDPOINT = "gitops/production/control-plane/endpoint.yaml";
 
   /** A node that lacks a tag of this image asks only itself for it. */
   private static final String IMAGE = "127.0.0.1:5000/mainstay";
@@ -101,23 +103,46 @@ class GitOpsE2E {
     // Given
     NextImage.tag(cluster, Mainstay.IMAGE, IMAGE + ":v1");
     git.copy("gitops", "crds/generated", "helm/mainstay");
-    git.replace(PARTS, "https://git.example.com/mainstay.git", git.url());
-    git.replace(RELEASE, "registry.example.com/mainstay/mainstay", IMAGE);
-    git.replace(ENDPOINT, "172.30.0.100", cluster.virtualIp(0));
+    git.replace(basic(PARTS), "https://git.example.com/mainstay.git", git.url());
+    git.replace(basic(RELEASE), "registry.example.com/mainstay/mainstay", IMAGE);
+    git.replace(basic(ENDPOINT), "172.30.0.100", cluster.virtualIp(0));
     String commit = git.commit();
 
     // When
-    cluster.apply(git.read(PARTS));
+    cluster.apply(git.read(basic(PARTS)));
 
     // Then
     flux.awaitReady(commit);
     assertServed(0, cluster.nodes());
     mainstay = Mainstay.installed(cluster);
     mainstay.awaitSettled(3, 1, LONG);
+    assertThat(get("etcdtopo/main", "{.spec.backup}{.spec.disruption}")).isEmpty();
+    assertThat(get("validatingadmissionpolicy", "{..metadata.name}")).doesNotContain("-guard");
   }
 
   @Test
   @Order(3)
+  void productionFilesAddBackupsAndGuards() {
+    // Given
+    git.replace(PARTS, "https://git.example.com/mainstay.git", git.url());
+    git.replace(RELEASE, "registry.example.com/mainstay", IMAGE);
+    git.replace(ENDPOINT, "VIRTUAL_IP", cluster.virtualIp(0));
+    String commit = push();
+
+    // When
+    cluster.apply(git.read(PARTS));
+
+    // Then
+    Guide.awaitProduction(cluster);
+    new BackupGuide(mainstay).awaitIdle();
+    flux.awaitReady(commit);
+    assertServed(0, cluster.nodes());
+    assertThat(get("validatingadmissionpolicy", "{..metadata.name}"))
+        .contains("mainstay-service-guard", "mainstay-deletion-guard");
+  }
+
+  @Test
+  @Order(4)
   void commitChangesTheEndpointAndRestartsNoOperator() {
     // Given
     String operators = operators("{.items[*].metadata.uid}");
@@ -133,7 +158,7 @@ class GitOpsE2E {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void badChangeShowsAsFailedUntilItIsReverted() {
     // Given
     git.append(ENDPOINT, "  - address: " + cluster.nodes().getLast().address());
@@ -152,7 +177,7 @@ class GitOpsE2E {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void tenIdleReconcilesChangeNoObject() {
     // Given
     List<String> before = versions();
@@ -171,7 +196,7 @@ class GitOpsE2E {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void upgradeIsReadyOnlyWhenItsImageRuns() {
     // Given
     git.replace(RELEASE, "tag: v1", "tag: v2");
@@ -184,13 +209,17 @@ class GitOpsE2E {
     assertThat(flux.releaseIsReady()).isFalse();
     NextImage.tag(cluster, Mainstay.IMAGE, IMAGE + ":v2");
     flux.awaitReady(commit);
-    awaitPods("all pods are new", "{.items[*].spec..image}", images -> !images.contains(":v1"));
+    // The drain guard's pods only sleep. Replacing them would leave a node without a guard.
+    awaitPods(
+        "all pods of DaemonSets are new",
+        "{.items[?(@.metadata.labels.pod-template-generation)].spec..image}",
+        images -> images.contains(":v2") && !images.contains(":v1"));
     mainstay.awaitSettled(3, 1, LONG);
     assertServed(0, cluster.nodes());
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void commitIsAppliedWhileANodeIsDown() {
     // Given
     LabNode down = cluster.nodes().getLast();
@@ -201,7 +230,7 @@ class GitOpsE2E {
             .formatted(down.name()),
         ready -> !ready.contains("True"));
     git.append(ENDPOINT, "  healthCheck: {fall: 3}");
-    git.replace(RELEASE, "operator: {", "operator: {podLabels: {team: platform}, ");
+    git.append(RELEASE, "    operator: {podLabels: {team: platform}}");
 
     // When
     String commit = push();
@@ -214,7 +243,7 @@ class GitOpsE2E {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void allIsReadyWhenTheNodeIsBack() {
     // When
     cluster.faults().startNode(cluster.nodes().getLast());
@@ -224,6 +253,11 @@ class GitOpsE2E {
     mainstay.awaitSettled(3, 1, LONG);
     flux.reconcile();
     assertServed(0, cluster.nodes());
+  }
+
+  /** The same file of the set-up without backups and guards. */
+  private static String basic(String file) {
+    return file.replace("production/", "");
   }
 
   private String push() {

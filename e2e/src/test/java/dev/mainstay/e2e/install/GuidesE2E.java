@@ -3,7 +3,6 @@ package dev.mainstay.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Conditions;
-import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
@@ -66,7 +65,8 @@ class GuidesE2E {
     cluster = made.cluster();
     made.create();
     made.join();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+    made.install();
+    mainstay = Mainstay.installed(cluster);
 
     for (int i = 1; i <= ADOPTIONS; i++) {
       // When, then
@@ -76,7 +76,7 @@ class GuidesE2E {
         assertAddressStaysAfterDeletion();
       }
     }
-    made.guardDrains();
+    Guide.awaitProduction(cluster);
     assertApiSurvivesLossOfHolder();
   }
 
@@ -90,8 +90,8 @@ class GuidesE2E {
             .images(Mainstay.IMAGES)
             .certificateWithoutVirtualIps()
             .start();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
     var guide = new Guide("existing-cluster.md", cluster);
+    guide.prepareInstallation();
 
     // When
     for (int block = 0; block < guide.size(); block++) {
@@ -99,6 +99,8 @@ class GuidesE2E {
     }
 
     // Then
+    Guide.awaitProduction(cluster);
+    mainstay = Mainstay.installed(cluster);
     assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");
     assertApiSurvivesLossOfHolder();
   }
@@ -112,25 +114,28 @@ class GuidesE2E {
             .images(Stream.concat(Mainstay.IMAGES.stream(), Stream.of(KubeVip.IMAGE)).toList())
             .start();
     KubeVip.install(cluster, cluster.virtualIp(0));
-    mainstay = Mainstay.install(cluster, Mainstay.SERVICE_GUARD);
     cluster.controlPlaneNodes().forEach(this::pointKubeletAtVirtualIp);
     var guide = new Guide("from-kube-vip.md", cluster);
+    guide.prepareInstallation();
     var _ = guide.run(0);
-    String told = guide.run(1);
+    var _ = guide.run(1);
+    String told = guide.run(2);
     LabNode holder = cluster.node(told.strip().lines().toList().getLast());
 
     // When
     OutageReport moved =
         probeDuring(
             () -> {
-              cluster.others(holder).forEach(node -> guide.run(2, node));
-              guide.run(2, holder);
-              var _ = guide.run(3);
+              cluster.others(holder).forEach(node -> guide.run(3, node));
+              guide.run(3, holder);
+              var _ = guide.run(4);
             });
 
     // Then
     System.out.println("from kube-vip: " + moved.summary());
     assertThat(moved.longestOutageMillis()).as(moved.summary()).isLessThan(1000);
+    Guide.awaitProduction(cluster);
+    mainstay = Mainstay.installed(cluster);
     assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");
     assertApiSurvivesLossOfHolder();
   }

@@ -4,14 +4,17 @@ import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.BackupGuide;
+import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Helm;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.Pods;
 import dev.mainstay.e2e.backup.RestoreSteps;
+import dev.mainstay.e2e.chart.Chart;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OldNft;
@@ -25,6 +28,8 @@ import dev.mainstay.e2e.services.Services;
 import dev.mainstay.e2e.services.WebService;
 import dev.mainstay.e2e.support.Scene;
 import dev.mainstay.e2e.support.SharedCluster;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades and downgrades a cluster that began with the {@link PreviousVersion}. */
 @RequiresDocker
@@ -179,10 +185,64 @@ class OperatorUpgradeE2E {
 
   @Test
   @Order(5)
+  void roleWithoutTheDigestsHoldsTheUpgradeBackUntilItHasThem(@TempDir Path folder)
+      throws IOException {
+    // Given
+    assumeFalse(previous.isFirst(), previous.commit() + " has no pools");
+    String pods = dataPlanePods();
+    Path chart =
+        Chart.edited(
+            folder, "templates/rbac-namespaces.yaml", "[mainstay-status-digests]", "[another]");
+
+    // When
+    var _ = Mainstay.installFrom(chart, cluster, previous.values());
+
+    // Then
+    for (String resource : List.of("controlplaneendpoints/main", "addresspools/lan")) {
+      JsonNode stalled =
+          Waiting.untilSeen(
+              resource + " is stalled",
+              LONG,
+              Duration.ofSeconds(1),
+              () ->
+                  Conditions.find(
+                      cluster
+                          .read("/apis/mainstay.dev/v1alpha1/" + resource)
+                          .json(resource)
+                          .path("status"),
+                      "Stalled"),
+              condition -> condition.path("reason").asText().equals("SecretWriteForbidden"));
+      System.out.println(stalled);
+      assertThat(stalled.path("message").asText())
+          .contains("mainstay-status-digests", "get and patch");
+    }
+    service.assertServedDuring(() -> Waiting.sleep(WATCH));
+    assertThat(dataPlanePods()).isNotBlank().isEqualTo(pods);
+
+    // When only the Role changes, then
+    upgrade();
+    awaitImage(Mainstay.IMAGE);
+  }
+
+  private static String dataPlanePods() {
+    return Pods.all(cluster, "{.items[*].metadata.uid}", "-l", "mainstay.dev/endpoint")
+        + Pods.all(cluster, "{.items[*].metadata.uid}", "-l", "mainstay.dev/pool");
+  }
+
+  @Test
+  @Order(6)
   void goingBackAsTheManualSaysFailsNoRequest() {
     // Given
-    upgrade(DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+    upgrade();
     awaitImage(Mainstay.IMAGE);
+    var guide = new Guide("upgrade.md", cluster);
+    if (previous.isFirst()) {
+      upgrade(DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
+    } else {
+      var _ = guide.run(guide.block("Add the production set-up"), guide.nodeWithChart());
+      Guide.awaitProduction(cluster);
+      mainstay.replicas().awaitRolledOut();
+    }
     patchTopology("{actions: {mode: Repair}, disruption: {guard: true}}");
     var guard = new DrainGuard(mainstay);
     guard.awaitIdle();

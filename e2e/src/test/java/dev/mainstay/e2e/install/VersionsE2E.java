@@ -54,8 +54,8 @@ class VersionsE2E {
     made.join();
     System.out.println(cluster.kubectl("get", "nodes").orThrow("get nodes"));
     mainstay = Mainstay.install(cluster);
-    made.protect();
-    cluster.apply(mainstay.etcdSample());
+    mainstay.applySamples();
+    mainstay.awaitSettled(3, 1, LONG);
   }
 
   @AfterAll

@@ -5,7 +5,6 @@ import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Mainstay;
-import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.support.SharedCluster;
 import java.util.Objects;
@@ -44,7 +43,7 @@ final class GuardedCluster {
     KubeadmCluster cluster = Mainstay.threeNodes(NAME).workers(1).start();
     Mainstay started = Mainstay.install(cluster, DrainGuard.RIGHTS, "backup.enabled=true");
     cluster.apply(started.endpointSample());
-    NewCluster.on(cluster).guardDrains();
+    new DrainGuard(started).create();
     return started;
   }
 

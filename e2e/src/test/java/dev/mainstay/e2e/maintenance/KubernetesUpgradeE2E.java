@@ -76,8 +76,7 @@ class KubernetesUpgradeE2E {
     made.create();
     made.join();
     mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, "backup.enabled=true");
-    made.protect();
-    cluster.apply(mainstay.etcdSample());
+    mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
     backups = new BackupGuide(mainstay);
     backups.turnOn();

@@ -10,7 +10,6 @@ import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
-import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.lab.AnsiblePlay;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -66,7 +65,7 @@ class ProtectionE2E {
     firstTwo = List.of(cluster.node("cp-1"), cluster.node("cp-2"));
     mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, "deletionGuard.enabled=true");
     cluster.apply(mainstay.endpointSample());
-    NewCluster.on(cluster).guardDrains();
+    new DrainGuard(mainstay).create();
     mainstay.awaitSettled(3, 1, LONG);
     guard = new DrainGuard(mainstay);
     guard.awaitIdle();

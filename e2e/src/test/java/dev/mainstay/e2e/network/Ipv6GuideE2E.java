@@ -44,7 +44,8 @@ class Ipv6GuideE2E {
     KubeadmCluster cluster = made.cluster();
     made.create();
     made.join();
-    Mainstay mainstay = Mainstay.install(cluster);
+    made.install();
+    Mainstay mainstay = Mainstay.installed(cluster);
 
     try (var probe =
         new ConnectionProbe(mainstay.virtualIp(), Mainstay.PORT, Duration.ofMillis(5))) {

@@ -5,7 +5,6 @@ import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Mainstay;
-import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.clients.Ending;
 import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.Route;
@@ -88,8 +87,7 @@ class NeighboursE2E {
     mainstay = Mainstay.install(cluster, "addressPools.enabled=true");
 
     // When
-    NewCluster.on(cluster).protect();
-    cluster.apply(mainstay.etcdSample());
+    mainstay.applySamples();
     pools.apply(LAN, pools.range(200, 203));
 
     // Then

@@ -41,7 +41,10 @@ class ImageScriptsTest {
             """);
 
     assertThat(result.orThrow("the build"))
-        .contains("team/mainstay:1 for linux/amd64", "dataplane.image.tag=dev-amd64");
+        .contains(
+            "team/mainstay:1 for linux/amd64",
+            "values-production.yaml --set-string image.repository=registry.invalid:5000/team/mainstay,image.tag=1",
+            "image.repository=docker.io/mainstay/mainstay,image.tag=dev-amd64");
     assertThat(result.stderr()).contains("built for linux/amd64").doesNotContain("not found");
     assertThat(folder.resolve("calls"))
         .content()

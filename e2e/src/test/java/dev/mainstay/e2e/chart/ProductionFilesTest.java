@@ -1,0 +1,84 @@
+package dev.mainstay.e2e.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.mainstay.e2e.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All places that describe the production set-up agree with those that the lab runs. */
+class ProductionFilesTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README.md",
+        "helm/mainstay/README.md",
+        "docs/new-cluster.md",
+        "docs/existing-cluster.md",
+        "docs/from-kube-vip.md"
+      })
+  void pageHasTheCommandsOfProductionAndNoOtherSample(String page) throws IOException {
+    // Given
+    List<String> commands =
+        read("docs/production.md")
+            .lines()
+            .dropWhile(line -> !line.startsWith("helm install"))
+            .takeWhile(line -> !line.equals("```"))
+            .toList();
+
+    // Then
+    assertThat(read(page).lines()).containsSubsequence(commands);
+    assertThat(read(page)).containsOnlyOnce("kubectl apply");
+  }
+
+  @Test
+  void gitOpsHasTheResourcesOfTheSample() throws IOException {
+    // When
+    String both =
+        read("gitops/production/control-plane/endpoint.yaml")
+            + "---\n"
+            + read("gitops/production/control-plane/etcd.yaml");
+
+    // Then
+    assertThat(Chart.documents(both))
+        .isEqualTo(Chart.documents(Checkout.sample("production.yaml")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"flux/mainstay.yaml", "flux/operator/release.yaml", "argo-cd/applications.yaml"})
+  void gitOpsFilesDifferOnlyInPathsAndValues(String file) throws IOException {
+    // Given
+    String values = "(?m)^.*(image: |values-production\\.yaml).*\n";
+
+    // When
+    String basic = read("gitops/" + file).replace("gitops/", "gitops/production/");
+
+    // Then
+    assertThat(Chart.documents(read("gitops/production/" + file).replaceAll(values, "")))
+        .isEqualTo(Chart.documents(basic.replaceAll(values, "")));
+  }
+
+  @Test
+  void argoCdGetsTheValuesOfFlux() throws IOException {
+    // When
+    JsonNode argo =
+        Chart.documents(read("gitops/production/argo-cd/applications.yaml"))
+            .get(1)
+            .at("/spec/source/helm");
+    JsonNode flux = Chart.documents(read("gitops/production/flux/operator/release.yaml")).getLast();
+
+    // Then
+    assertThat(argo.path("valuesObject")).isNotEmpty().isEqualTo(flux.at("/spec/values"));
+    assertThat(Chart.texts(argo.path("valueFiles"))).containsExactly("values-production.yaml");
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Checkout.root().resolve(file));
+  }
+}

@@ -1,0 +1,24 @@
+# A virtual IP, backups that reach back a week, and the drain guard. The chart needs values-production.yaml.
+apiVersion: mainstay.dev/v1alpha1
+kind: ControlPlaneEndpoint
+metadata:
+  name: main
+spec:
+  virtualIPs:
+  # A free address of the control-plane nodes' subnet, outside every DHCP range.
+  - address: "VIRTUAL_IP"
+---
+apiVersion: mainstay.dev/v1alpha1
+kind: EtcdTopology
+metadata:
+  name: main
+spec:
+  topology: Stacked
+  backup:
+    intervalMinutes: 15
+    keep: 8
+    keepDays: 7
+  disruption:
+    guard: true
+  # Lets Mainstay remove a dead member and cure a full database. See docs/etcd-repairs.md.
+  # actions: {mode: Repair}

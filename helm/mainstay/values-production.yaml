@@ -1,0 +1,19 @@
+# The values for samples/production.yaml. Add image.repository and image.tag. See docs/production.md.
+
+# The operator may take backups of etcd.
+backup:
+  enabled: true
+  # With kubeadm 1.34.0 and 1.34.1, whose etcd image cannot restore:
+  # image: registry.k8s.io/etcd:3.6.5-0
+
+# The operator may guard drains. It repairs nothing unless an EtcdTopology has the mode Repair.
+maintenance:
+  enabled: true
+
+# Refuses a Service that would take a port of the control plane on a virtual IP.
+serviceGuard:
+  enabled: true
+
+# Refuses to delete Mainstay's namespace, which would remove the virtual IPs.
+deletionGuard:
+  enabled: true
