@@ -75,10 +75,33 @@ public final class BenchMain {
 
   void run() {
     if (options.render()) {
+      publish();
       page.write();
       System.out.println("docs/benchmarks.md now has the tables of e2e/bench/results.");
     } else {
       measure();
+    }
+  }
+
+  /** Copies the preset's results to the committed ones, unless a row lacks runs. */
+  private void publish() {
+    Preset preset = options.preset();
+    List<Table> tables = preset.tables(table);
+    files.writeTables(tables);
+    if (preset != Preset.QUICK
+        && preset.runs().entrySet().stream()
+            .allMatch(
+                wanted ->
+                    table
+                        .row(wanted.getKey())
+                        .filter(row -> row.runs() >= wanted.getValue())
+                        .isPresent())) {
+      var results = new BenchFiles(page.checkout().resolve(BenchmarksPage.RESULTS));
+      results.write(file, table);
+      results.writeTables(tables);
+    } else {
+      System.out.printf(
+          "%s has no complete comparison, so nothing is copied from it.%n", files.folder());
     }
   }
 

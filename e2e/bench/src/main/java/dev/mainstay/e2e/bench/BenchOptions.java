@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     more.
  * @param anew whether the known runs of these rows are dropped
  * @param keep whether the cluster keeps running afterwards
- * @param render whether the program only writes the page from the committed results
+ * @param render whether the program only publishes what was measured
  */
 record BenchOptions(
     Preset preset,
@@ -46,7 +46,7 @@ record BenchOptions(
                   rows; without it they are continued if they come from this machine and these
                   images
         --keep    leave the cluster as it is at the end
-        --render  measure nothing, write docs/benchmarks.md from e2e/bench/results
+        --render  measure nothing; copy a complete preset to e2e/bench/results, and write docs/benchmarks.md
         ROW is SUBJECT/SCENARIO, or one of both for all of it. Subjects: %s.
         Scenarios: %s.
       """

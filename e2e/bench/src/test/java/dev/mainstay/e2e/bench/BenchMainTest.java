@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the benchmarks read /proc")
 class BenchMainTest {
@@ -36,5 +38,34 @@ class BenchMainTest {
         .containsSubsequence("Before.", "| new connections | 0.28 (1) |", "After.")
         .doesNotContain("stale");
     assertThat(page.resolveSibling("failover.svg")).content().contains("0.28 s");
+  }
+
+  @ParameterizedTest(name = "{0} runs too few: {1}")
+  @CsvSource({"0, true", "1, false"})
+  void renderPublishesOnlyACompletePreset(int missing, boolean published, @TempDir Path checkout)
+      throws IOException {
+    // Given
+    var run = Samples.run(14, 280, 5, null, 50).with(new ClientTimes(false, Map.of(), Map.of()));
+    FaultTable runs = new FaultTable(List.of());
+    for (var wanted : Preset.CLIENTS.runs().entrySet()) {
+      for (int i = missing; i < wanted.getValue(); i++) {
+        runs = runs.with(wanted.getKey(), "", Samples.HERE, run);
+      }
+    }
+    new BenchFiles(checkout.resolve("e2e/target/bench")).write(BenchFiles.CLIENTS, runs);
+    Path results = checkout.resolve("e2e/bench/results");
+    new BenchFiles(results)
+        .writeTables(
+            Preset.CLIENTS.tables(
+                new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run)));
+    Files.createFile(Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md"));
+
+    // When
+    new BenchMain(
+            BenchOptions.parse(List.of("--preset", "clients", "--render"), _ -> null), checkout)
+        .run();
+
+    // Then
+    assertThat(Files.exists(results.resolve("ipv6.tsv"))).isEqualTo(published);
   }
 }

@@ -115,9 +115,14 @@ public record BenchFiles(Path folder) {
     }
   }
 
-  /** Writes the summaries, which can be copied to {@code e2e/bench/results}. */
+  /**
+   * Writes the summaries that have more than titles. They can be copied to {@code
+   * e2e/bench/results}.
+   */
   public void writeTables(List<Table> tables) {
-    tables.forEach(table -> write(folder.resolve(table.name() + Table.SUFFIX), table.text()));
+    tables.stream()
+        .filter(table -> table.rows().size() > 1)
+        .forEach(table -> write(folder.resolve(table.name() + Table.SUFFIX), table.text()));
   }
 
   /** Writes the summaries, and returns them for the console. */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public record BenchmarksPage(Path checkout) {
   static final String PAGE = "docs/benchmarks.md";
   static final String CHART = "docs/failover.svg";
-  static final String RESULTS = "e2e/bench/results";
+  public static final String RESULTS = "e2e/bench/results";
 
   static final Pattern PLACE =
       Pattern.compile("(?s)<!-- table ([a-z0-9-]+) -->\n.*?<!-- end \\1 -->");

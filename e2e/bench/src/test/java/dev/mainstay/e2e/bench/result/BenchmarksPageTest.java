@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchmarksPageTest {
   private static final Path ROOT = Checkout.root();
@@ -74,5 +76,37 @@ class BenchmarksPageTest {
     for (Table table : tables) {
       assertThat(page.table(table.name()).rows().getFirst()).isEqualTo(table.rows().getFirst());
     }
+  }
+
+  /** A cell ends with its number of runs. The alternatives' columns have fewer. */
+  @ParameterizedTest(name = "{0}, columns {1} to {2}: {3} runs")
+  @CsvSource({"clients, 2, 2, 5", "clients, 3, 4, 2", "ipv6, 2, 4, 5", "prefer-local, 2, 4, 5"})
+  void publishedTimesHaveEnoughRuns(String name, int firstColumn, int lastColumn, int least) {
+    // When
+    var runs =
+        page.table(name).rows().stream()
+            .skip(1)
+            .flatMap(row -> row.subList(firstColumn, lastColumn + 1).stream())
+            .filter(cell -> !cell.isEmpty())
+            .map(cell -> Integer.valueOf(cell.replaceAll(".*\\(|\\)", "")));
+
+    // Then
+    assertThat(runs).isNotEmpty().allMatch(count -> count >= least);
+  }
+
+  @Test
+  void maintenanceHasThreeRunsUnlessItOnlyCountsDrains() {
+    // When
+    var cells =
+        page.table("maintenance").rows().stream().skip(3).flatMap(row -> row.stream().skip(1));
+
+    // Then
+    assertThat(cells).isNotEmpty().allMatch(cell -> cell.split(", ", -1).length >= 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clients, 16", "ipv6, 5", "failover, 17", "idle, 5", "services, 19"})
+  void partialRunHasReplacedNoWholeTable(String name, int rows) {
+    assertThat(page.table(name).rows()).hasSizeGreaterThan(rows);
   }
 }
