@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.etcd.monitor.StateFile;
 import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.pool.plan.Ledger;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the operator and the agents of commit b76dcc32 wrote must open whole. */
+/** What the operator and the agents of released versions wrote must open whole. */
 class ReleasedFormatsTest {
   private static final Path FOLDER = Path.of("../golden/released/formats");
   private static final ObjectMapper JSON =
@@ -46,6 +47,7 @@ class ReleasedFormatsTest {
         new Sample("replica/targets.json", "", Targets.Saved.class),
         new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
         new Sample("replica/cures.json", "", CureNotes.Page.class),
+        new Sample("replica/components.json", "", ComponentWatch.Page.class),
         new Sample("pool/leases.json", "", Ledger.class));
   }
 
