@@ -128,7 +128,7 @@ public final class SpacePlanner {
     steps.add(
         new Step(
             "If the alarm is back, a member was left out, or the data itself is too large. Then"
-                + " delete objects that you do not need (docs/etcd-repairs.md#a-full-database), or "
+                + " delete objects that you do not need (docs/full-database.md), or "
                 + raiseQuota()
                 + ". Begin again with step 2.",
             null));
