@@ -128,7 +128,6 @@ public final class FailoverHistory {
   private static List<List<Transition>> moves(Collection<Transition> seen, Instant now) {
     List<List<Transition>> moves = new ArrayList<>();
     withoutGlances(seen).stream()
-        .filter(t -> t.end().plus(SETTLE).isBefore(now))
         .sorted(Comparator.comparing(Transition::at))
         .forEach(
             t -> {
@@ -141,6 +140,7 @@ public final class FailoverHistory {
                       })
                   .add(t);
             });
+    moves.removeIf(move -> move.stream().noneMatch(t -> t.end().plus(SETTLE).isBefore(now)));
     return moves;
   }
 

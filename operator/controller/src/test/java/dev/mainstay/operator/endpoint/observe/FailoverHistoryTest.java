@@ -70,6 +70,20 @@ class FailoverHistoryTest {
     assertThat(told.last().outageMillis()).isEqualTo(310);
   }
 
+  /** The Event is sent with the first entry, and cannot be completed later. */
+  @Test
+  void firstEntryHasTheOutageOfAReplicaThatSawTheMoveLater() {
+    // Given
+    Instant settledForB = T0.plus(FailoverHistory.SETTLE).plusMillis(1);
+
+    // When
+    FailoverStatus status =
+        merge(null, settledForB, move("a", "b", 0, 0, "b"), move("a", "b", 40, 25, "c"));
+
+    // Then
+    assertThat(status.last().outage()).isEqualTo("25ms");
+  }
+
   @Test
   void moveIsTakenAsSoonAsItHasSettled() {
     // Given
