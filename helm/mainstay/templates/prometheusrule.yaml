@@ -225,8 +225,9 @@ groups:
       description: It reports nothing to Mainstay, and clients may reach it instead of the holder. The condition HolderUnique says what is known about it.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualiponsilentmachine
   # A roll-out moves an address twice at most.
+  # Four moves or more. increase() extrapolates, so three moves give a little more than 3.
   - alert: MainstayVirtualIPMovesOften
-    expr: max by (endpoint, address) (increase(mainstay_endpoint_moves_total[15m])) > 3
+    expr: max by (endpoint, address) (increase(mainstay_endpoint_moves_total[15m])) > 3.5
     for: 1m
     labels: {severity: warning}
     annotations:

@@ -226,7 +226,11 @@ class ProductionE2E {
     cluster.faults().killNode(dead);
 
     // Then
-    await("an alert fires", prometheus::alerts, all -> all.contains("firing MainstayEtcdAtRisk"));
+    await(
+        "an alert fires",
+        prometheus::alerts,
+        all -> all.contains("firing MainstayEtcdToleranceExhausted"));
+    assertThat(prometheus.alerts()).noneMatch(alert -> alert.endsWith("MovesOften"));
     try (Drain drain = Drain.start(cluster, other)) {
       drain.awaitRefusals(6);
       assertThat(new DrainGuard(mainstay).permit()).isEmpty();
