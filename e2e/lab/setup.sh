@@ -21,7 +21,7 @@
 #   kubernetes-previous  nodes with the previous minor version, which kubeadm can upgrade (for make e2e-all)
 #   kubernetes-next  nodes with a newer version, and the etcd that its kubeadm asks for (for make e2e-all)
 #   prometheus-operator  the Prometheus operator from its Go module, with Prometheus (for make e2e-all)
-#   release the files of make release, in e2e/target/lab/release (for make e2e-all)
+#   release the files of make release, in e2e/target/lab/dist (for make e2e-all)
 #   vm      qemu with a Debian 13 (for make test-vm)
 #   all     engine, base, images
 set -euo pipefail
@@ -31,7 +31,7 @@ case ${1:-all} in
   engine | base | previous) bash "$LAB/$1.sh" ;;
   release)
     version=$(sed -n 's/^version: //p' "$ROOT/helm/mainstay/Chart.yaml")
-    bash "$ROOT/operator/images/release.sh" "$version" registry.example.com e2e/target/lab/release
+    bash "$ROOT/operator/images/release.sh" "$version" registry.example.com e2e/target/lab
     ;;
   images) bash "$LAB/setup.sh" nodes && bash "$LAB/images.sh" test-tools ;;
   nodes | test-tools | toolbox | kube-vip | peers | service-peers | load-balancer-tests | flux | neighbours | etcd-previous | ansible | browser | helm4 | kubernetes | kubernetes-previous | kubernetes-next | prometheus-operator | vm)

@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# release.sh VERSION REGISTRY [FOLDER]: replaces FOLDER, by default dist, with everything that a release needs.
-# Nothing is pushed.
+# release.sh VERSION REGISTRY [PARENT]: writes everything that a release needs into dist/, or PARENT/dist/. Nothing is pushed.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=/dev/null
 . operator/images/platform.sh
-version=${1:-} registry=${2:-} dist=${3:-dist}
+version=${1:-} registry=${2:-} dist=${3:-.}/dist
 registry=${registry%/}
 if [[ ! $version =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?$ || -z $registry ]]; then
   echo "Example: make release VERSION=1.2.3 REGISTRY=ghcr.io/example" >&2
@@ -69,7 +68,7 @@ printf '%s\n' "$notes" | sed '1{/^$/d}' >"$dist/RELEASE_NOTES.md"
 cat >"$dist/INSTALL.md" <<TEXT
 # Install Mainstay $version
 
-Check the files, and unpack the chart and the manual:
+In a folder that has only this release, check the files, and unpack the chart and the manual:
 
     sha256sum -c --ignore-missing SHA256SUMS
     mkdir helm && tar -xzf mainstay-$version.tgz -C helm

@@ -56,7 +56,7 @@ class ProductionE2E {
   private static final String FOLDER = "/root/release";
 
   /** Written by {@code bash e2e/lab/setup.sh release}. */
-  private static final Path RELEASE = Checkout.root().resolve("e2e/target/lab/release");
+  private static final Path RELEASE = Checkout.root().resolve("e2e/target/lab/dist");
 
   /** On each of three nodes: the operator, the agent and two HAProxies. */
   private static final int TARGETS = 12;
