@@ -46,7 +46,7 @@ repository, if it names one: a first part with a dot or a port, or localhost. */
 {{- $own := index . 1 -}}
 {{- $shared := $root.Values.image | default dict -}}
 {{- if regexMatch ":[^/]*$|//|/$" ($shared.repository | default "") -}}
-{{- fail (printf "image.repository is %q, but takes only registry and name, such as registry.example.com/mainstay. Leave out https://, and put the tag into image.tag." $shared.repository) -}}
+{{- fail (printf "image.repository is %q, but takes only registry and name, such as registry.example.com/mainstay. Leave out any https://, and put the tag into image.tag." $shared.repository) -}}
 {{- end -}}
 {{- include "mainstay.imageName" (list $root (dict
   "repository" ($shared.repository | default $own.repository)

@@ -77,7 +77,8 @@ public final class Guide {
   public String run(int block) {
     String place = blocks.get(block).lines().findFirst().orElse("");
     List<LabNode> nodes = cluster.controlPlaneNodes();
-    if (place.startsWith("# On the first control-plane node")) {
+    if (place.startsWith("# On the first control-plane node")
+        || place.startsWith("# On a machine with Helm")) {
       nodes = nodes.subList(0, 1);
     } else if (place.startsWith("# On each node")) {
       nodes = cluster.nodes();
