@@ -216,12 +216,15 @@ class OperatorUpgradeE2E {
       assertThat(stalled.path("message").asText())
           .contains("mainstay-status-digests", "get and patch");
     }
-    service.assertServedDuring(() -> Waiting.sleep(WATCH));
-    assertThat(dataPlanePods()).isNotBlank().isEqualTo(pods);
+    service.assertServedDuring(
+        () -> {
+          Waiting.sleep(WATCH);
+          assertThat(dataPlanePods()).isNotBlank().isEqualTo(pods);
 
-    // When only the Role changes, then
-    upgrade();
-    awaitImage(Mainstay.IMAGE);
+          // When only the Role changes, then
+          upgrade();
+          awaitImage(Mainstay.IMAGE);
+        });
   }
 
   private static String dataPlanePods() {
