@@ -24,7 +24,7 @@ public final class Creation {
       if (e.getCode() / 100 != 4 || e.getCode() == 429 || e.getStatus() == null) {
         throw e;
       }
-      return Optional.of(String.valueOf(e.getStatus().getMessage()));
+      return Optional.of(ApiError.message(e));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.pool;
 
 import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
+import dev.mainstay.operator.kube.ApiError;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.Unreadable;
@@ -17,7 +18,6 @@ import dev.mainstay.operator.pool.report.ServiceUpdate;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
-import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -85,8 +85,7 @@ record PoolReporter(
       KubernetesClientException failure = failures.get(pool.name());
       // A conflict means that another leader has written, and the next round reads that.
       if (failure != null && !ServerSideApply.isConflict(failure)) {
-        String error =
-            failure.getStatus() == null ? RootCause.of(failure) : failure.getStatus().getMessage();
+        String error = ApiError.message(failure);
         LOG.atWarn()
             .addKeyValue("name", pool.name())
             .addKeyValue("error", error)

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.token;
 
+import dev.mainstay.operator.kube.ApiError;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.status.Excerpt;
@@ -128,11 +129,10 @@ public final class TokenSecret {
   }
 
   private String explain(KubernetesClientException e) {
-    String cause = e.getStatus() == null ? RootCause.of(e) : e.getStatus().getMessage();
     return ("the operator cannot write Secret %s/%s, without which new agents refuse it, so it"
             + " replaces no pod. Give its ServiceAccount the verbs get and patch on that Secret, as the"
             + " chart's Role does, or exempt the Secret from a quota or policy. The API server says: %s.")
-        .formatted(namespace, DIGESTS, Excerpt.cut(cause, 500, "..."));
+        .formatted(namespace, DIGESTS, Excerpt.cut(ApiError.message(e), 500, "..."));
   }
 
   private @Nullable Secret stored(String name) {

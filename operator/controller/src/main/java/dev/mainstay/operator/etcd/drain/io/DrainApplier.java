@@ -14,8 +14,8 @@ import dev.mainstay.operator.etcd.drain.DrainPlan.Release;
 import dev.mainstay.operator.etcd.drain.DrainPlan.RemoveObjects;
 import dev.mainstay.operator.etcd.drain.DrainReason;
 import dev.mainstay.operator.etcd.drain.Role;
+import dev.mainstay.operator.kube.ApiError;
 import dev.mainstay.operator.kube.EventRecorder;
-import dev.mainstay.operator.status.RootCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -99,7 +99,7 @@ final class DrainApplier {
       }
       return Optional.empty();
     } catch (KubernetesClientException e) {
-      return Optional.of(text(e));
+      return Optional.of(ApiError.message(e));
     }
   }
 
@@ -110,9 +110,5 @@ final class DrainApplier {
     } catch (EtcdCallException e) {
       moveError = new MoveError(String.valueOf(e.getMessage()), e.denied());
     }
-  }
-
-  static String text(KubernetesClientException e) {
-    return String.valueOf(e.getStatus() == null ? RootCause.of(e) : e.getStatus().getMessage());
   }
 }

@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.etcd.safety.DrainSafety;
 import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.kube.ApiError;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.NodeState;
@@ -109,7 +110,7 @@ public final class DrainController implements DrainGuard {
     } catch (KubernetesClientException e) {
       // The status of etcd is written all the same.
       String error =
-          "The guard's pods, budgets or Nodes cannot be read: %s.".formatted(DrainApplier.text(e));
+          "The guard's pods, budgets or Nodes cannot be read: %s.".formatted(ApiError.message(e));
       return Step.of(
           DrainReport.failed(before, error, objects.namespace()),
           again(before),
