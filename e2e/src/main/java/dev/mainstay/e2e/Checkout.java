@@ -20,20 +20,20 @@ public final class Checkout {
 
   /** Returns the text of a file in {@code helm/mainstay/samples}. */
   public static String sample(String file) {
-    try {
-      return Files.readString(root().resolve("helm/mainstay/samples").resolve(file));
-    } catch (IOException e) {
-      throw new LabException("cannot read sample " + file, e);
-    }
+    return read("helm/mainstay/samples/" + file);
   }
 
   /** The version of the chart. */
   public static String version() {
+    return read("helm/mainstay/Chart.yaml").replaceAll("(?s).*\nversion: (\\S+).*", "$1");
+  }
+
+  /** Returns the text of a file, by its path in the checkout. */
+  public static String read(String file) {
     try {
-      return Files.readString(root().resolve("helm/mainstay/Chart.yaml"))
-          .replaceAll("(?s).*\nversion: (\\S+).*", "$1");
+      return Files.readString(root().resolve(file));
     } catch (IOException e) {
-      throw new LabException("cannot read the chart", e);
+      throw new LabException("cannot read " + file, e);
     }
   }
 }

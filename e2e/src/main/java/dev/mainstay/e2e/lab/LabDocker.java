@@ -100,16 +100,11 @@ final class LabDocker {
 
   /** Copies a file of any size into a folder of a container. */
   static void copy(String containerId, Path file, String folder) {
-    try (InputStream in = Files.newInputStream(file)) {
-      Path archive =
-          archive(List.of(new Packed(folder + "/" + file.getFileName(), Files.size(file), in)));
-      try {
-        send(containerId, archive);
-      } finally {
-        delete(archive);
-      }
-    } catch (IOException e) {
-      throw new LabException("cannot read " + file, e);
+    Path archive = archive(file, folder + "/" + file.getFileName());
+    try {
+      send(containerId, archive);
+    } finally {
+      delete(archive);
     }
   }
 
@@ -127,6 +122,14 @@ final class LabDocker {
   }
 
   private record Packed(String path, long size, InputStream content) {}
+
+  private static Path archive(Path file, String path) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return archive(List.of(new Packed(path, Files.size(file), in)));
+    } catch (IOException e) {
+      throw new LabException("cannot read " + file, e);
+    }
+  }
 
   private static Path archive(List<Packed> files) {
     try {
@@ -164,9 +167,7 @@ final class LabDocker {
     try (InputStream in = client().saveImageCmd(image).exec()) {
       file = Files.createTempFile("mainstay-image", ".tar");
       Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
-      try (InputStream saved = Files.newInputStream(file)) {
-        return archive(List.of(new Packed(path, Files.size(file), saved)));
-      }
+      return archive(file, path);
     } catch (NotFoundException e) {
       throw new LabException(
           "Docker has no image %s. Build it first: bash e2e/lab/setup.sh [images|kube-vip|peers|etcd-previous]"

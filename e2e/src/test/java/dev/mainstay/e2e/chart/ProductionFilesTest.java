@@ -1,11 +1,10 @@
 package dev.mainstay.e2e.chart;
 
+import static dev.mainstay.e2e.Checkout.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ class ProductionFilesTest {
         "docs/existing-cluster.md",
         "docs/from-kube-vip.md"
       })
-  void pageHasTheCommandsOfProductionAndNoOtherSample(String page) throws IOException {
+  void pageHasTheCommandsOfProductionAndNoOtherSample(String page) {
     // Given
     List<String> commands =
         read("docs/production.md")
@@ -37,7 +36,7 @@ class ProductionFilesTest {
   }
 
   @Test
-  void gitOpsHasTheResourcesOfTheSample() throws IOException {
+  void gitOpsHasTheResourcesOfTheSample() {
     // When
     String both =
         read("gitops/production/control-plane/endpoint.yaml")
@@ -52,7 +51,7 @@ class ProductionFilesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"flux/mainstay.yaml", "flux/operator/release.yaml", "argo-cd/applications.yaml"})
-  void gitOpsFilesDifferOnlyInPathsAndValues(String file) throws IOException {
+  void gitOpsFilesDifferOnlyInPathsAndValues(String file) {
     // Given
     String values = "(?m)^.*(image: |values-production\\.yaml).*\n";
 
@@ -65,7 +64,7 @@ class ProductionFilesTest {
   }
 
   @Test
-  void argoCdGetsTheValuesOfFlux() throws IOException {
+  void argoCdGetsTheValuesOfFlux() {
     // When
     JsonNode argo =
         Chart.documents(read("gitops/production/argo-cd/applications.yaml"))
@@ -76,9 +75,5 @@ class ProductionFilesTest {
     // Then
     assertThat(argo.path("valuesObject")).isNotEmpty().isEqualTo(flux.at("/spec/values"));
     assertThat(Chart.texts(argo.path("valueFiles"))).containsExactly("values-production.yaml");
-  }
-
-  private static String read(String file) throws IOException {
-    return Files.readString(Checkout.root().resolve(file));
   }
 }

@@ -3,8 +3,6 @@ package dev.mainstay.e2e.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -21,12 +19,12 @@ class VersionTest {
     "docs/production.md, TAG=|tag=|mainstay-",
     "docs/upgrade.md, TAG=|tag="
   })
-  void fileNamesTheNewestVersion(String file, String prefix) throws IOException {
+  void fileNamesTheNewestVersion(String file, String prefix) {
     assertThat(versions(file, prefix)).containsOnly(versions("CHANGELOG.md", "^## ").getFirst());
   }
 
   @Test
-  void everyEarlierVersionHasACommit() throws IOException {
+  void everyEarlierVersionHasACommit() {
     // When
     List<String> all = versions("CHANGELOG.md", "^## ").reversed();
 
@@ -34,9 +32,9 @@ class VersionTest {
     assertThat(versions("e2e/versions.txt", "^")).containsSequence(all.subList(0, all.size() - 1));
   }
 
-  private static List<String> versions(String file, String prefix) throws IOException {
+  private static List<String> versions(String file, String prefix) {
     return Pattern.compile("(?m)(?:" + prefix + ")(\\d+\\.\\d+\\.\\d+)")
-        .matcher(Files.readString(Checkout.root().resolve(file)))
+        .matcher(Checkout.read(file))
         .results()
         .map(match -> match.group(1))
         .toList();

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
-import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,12 +28,11 @@ record PrometheusOperator(KubeadmCluster cluster, LabNode worker) {
       """
           .replace("IMAGE", IMAGE);
 
-  void install() throws IOException {
+  void install() {
     cluster
         .exec(worker, Duration.ofMinutes(4), "sh", "-ec", INSTALL)
         .orThrow("installation of the Prometheus operator");
-    cluster.apply(
-        Files.readString(Checkout.root().resolve("e2e/src/test/resources/prometheus.yaml")));
+    cluster.apply(Checkout.read("e2e/src/test/resources/prometheus.yaml"));
   }
 
   /** Health, URL and last error of each target. */
