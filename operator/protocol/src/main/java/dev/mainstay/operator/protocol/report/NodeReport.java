@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     cluster
  * @param drained nodes with the drain guard's permit whose API server has left this node's load
  *     balancers; null from an older agent, which cannot take one out
+ * @param partialFailures of this node, and of its peers as it sees them
  */
 public record NodeReport(
     String node,
@@ -44,7 +45,8 @@ public record NodeReport(
     Map<IpAddress, Integer> woken,
     Map<IpAddress, List<String>> alsoAnswering,
     List<String> excluded,
-    @Nullable List<String> drained) {
+    @Nullable List<String> drained,
+    List<PartialFailure> partialFailures) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -56,6 +58,7 @@ public record NodeReport(
     alsoAnswering.values().forEach(machines -> machines.forEach(Objects::requireNonNull));
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
     drained = drained == null ? null : List.copyOf(drained);
+    partialFailures = partialFailures == null ? List.of() : List.copyOf(partialFailures);
   }
 
   /** The report of a node that has had no virtual IP yet. */
@@ -80,7 +83,8 @@ public record NodeReport(
         Map.of(),
         Map.of(),
         List.of(),
-        null);
+        null,
+        List.of());
   }
 
   /**
@@ -213,19 +217,23 @@ public record NodeReport(
   }
 
   public NodeReport withInterfaces(List<Nic> others) {
-    return with(others, woken, alsoAnswering, excluded);
+    return with(others, woken, alsoAnswering, excluded, partialFailures);
   }
 
   public NodeReport withWoken(Map<IpAddress, Integer> counts) {
-    return with(interfaces, counts, alsoAnswering, excluded);
+    return with(interfaces, counts, alsoAnswering, excluded, partialFailures);
   }
 
   public NodeReport withAlsoAnswering(Map<IpAddress, List<String>> machines) {
-    return with(interfaces, woken, machines, excluded);
+    return with(interfaces, woken, machines, excluded, partialFailures);
   }
 
   public NodeReport withExcluded(Collection<String> nodes) {
-    return with(interfaces, woken, alsoAnswering, List.copyOf(nodes));
+    return with(interfaces, woken, alsoAnswering, List.copyOf(nodes), partialFailures);
+  }
+
+  public NodeReport withPartialFailures(List<PartialFailure> failures) {
+    return with(interfaces, woken, alsoAnswering, excluded, failures);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
@@ -242,14 +250,16 @@ public record NodeReport(
         woken,
         alsoAnswering,
         excluded,
-        List.copyOf(nodes));
+        List.copyOf(nodes),
+        partialFailures);
   }
 
   private NodeReport with(
       List<Nic> nics,
       Map<IpAddress, Integer> counts,
       Map<IpAddress, List<String>> machines,
-      List<String> nodes) {
+      List<String> nodes,
+      List<PartialFailure> failures) {
     return new NodeReport(
         node,
         vrrp,
@@ -262,7 +272,8 @@ public record NodeReport(
         counts,
         machines,
         nodes,
-        drained);
+        drained,
+        failures);
   }
 
   public Optional<Vrrp> vrrp(IpAddress address) {

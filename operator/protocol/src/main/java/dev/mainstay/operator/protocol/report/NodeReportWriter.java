@@ -31,6 +31,8 @@ public final class NodeReportWriter {
         .with("alsoAnswering", report.alsoAnswering().isEmpty() ? null : report.alsoAnswering())
         .with("excluded", report.excluded().isEmpty() ? null : report.excluded())
         .with("drained", report.drained())
+        .with(
+            "partialFailures", report.partialFailures().isEmpty() ? null : report.partialFailures())
         .toString();
   }
 
@@ -84,6 +86,11 @@ public final class NodeReportWriter {
               .with("mac", nic.mac())
               .with("addresses", nic.addresses())
               .with("unstable", nic.unstable().isEmpty() ? null : nic.unstable());
+      case PartialFailure failure ->
+          new Json()
+              .with("source", failure.source())
+              .with("demoted", failure.demoted())
+              .with("evidence", failure.evidence());
       case NodeReport.Kubelet kubelet -> new Json().with("server", kubelet.server());
       case Map<?, ?> map -> {
         var object = new Json();
