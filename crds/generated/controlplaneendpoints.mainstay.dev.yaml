@@ -663,6 +663,10 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    partialFailure:
+                      description: "Only while the node runs, but cannot serve clients: the evidence."
+                      maxLength: 256
+                      type: string
                     readyBackends:
                       description: API servers that its HAProxy reaches.
                       maximum: 64.0

@@ -234,6 +234,14 @@ groups:
       summary: Virtual IP {{ "{{ $labels.address }}" }} moves again and again.
       description: Every move resets the connections of all clients. status.failover of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} has the cause of each. A node without CPU to spare is the usual one.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipmovesoften
+  - alert: MainstayNodePartialFailure
+    expr: max by (endpoint, node, evidence) (mainstay_endpoint_partial_failure) == 1
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: Node {{ "{{ $labels.node }}" }} {{ "{{ $labels.evidence }}" }}.
+      description: The node runs, but cannot serve the clients of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}. Check its firewall, link and MTU, and take no other node down.
+      runbook_url: {{ $docs }}/alerts.md#mainstaynodepartialfailure
   - alert: MainstayLastAPIServer
     expr: max by (endpoint) (mainstay_endpoint_api_servers_up) == 1 and max by (endpoint) (mainstay_endpoint_api_servers_down) > 0
     for: 1m
@@ -252,7 +260,7 @@ groups:
       description: If it runs on no node, pods are no longer created or scheduled. Find its container on the node with crictl ps -a, and read its log. The condition ComponentsHealthy says where it still runs.
       runbook_url: {{ $docs }}/alerts.md#mainstaycomponentdown
   - alert: MainstayEndpointNotFaultTolerant
-    expr: max by (kind, name, reason) (mainstay_condition{kind="ControlPlaneEndpoint",type="FaultTolerant",status="False",reason="NoNodeToSpare"}) == 1
+    expr: max by (kind, name, reason) (mainstay_condition{kind="ControlPlaneEndpoint",type="FaultTolerant",status="False",reason=~"NoNodeToSpare|PartialFailure"}) == 1
     for: 15m
     labels: {severity: warning}
     annotations:

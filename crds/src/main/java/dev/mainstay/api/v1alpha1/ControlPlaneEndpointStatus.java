@@ -161,7 +161,33 @@ public record ControlPlaneEndpointStatus(
           @Nullable String lastSeen,
       @Size(max = 40)
           @JsonPropertyDescription("When the certificate expires that its API server showed last.")
-          @Nullable String certNotAfter) {
+          @Nullable String certNotAfter,
+      @Size(max = 256)
+          @JsonPropertyDescription(
+              "Only while the node runs, but cannot serve clients: the evidence.")
+          @Nullable String partialFailure) {
+    /** A node without a partial failure. */
+    public NodeStatus(
+        String name,
+        @Nullable String address,
+        @Nullable Role role,
+        @Nullable String loadBalancer,
+        @Nullable Integer readyBackends,
+        @Nullable String configHash,
+        @Nullable String lastSeen,
+        @Nullable String certNotAfter) {
+      this(
+          name,
+          address,
+          role,
+          loadBalancer,
+          readyBackends,
+          configHash,
+          lastSeen,
+          certNotAfter,
+          null);
+    }
+
     /** A node whose certificate is not known. */
     public NodeStatus(
         String name,

@@ -93,6 +93,7 @@ public enum EndpointReason implements Reason {
   NONE_ANSWERS("NoneAnswers"),
   ONLY_ONE_NODE("OnlyOneNode"),
   NO_NODE_TO_SPARE("NoNodeToSpare"),
+  PARTIAL_FAILURE("PartialFailure"),
   EVEN_NODE_COUNT("EvenNodeCount"),
   OUTDATED("Outdated"),
   PORT_NOT_REDIRECTED("PortNotRedirected"),

@@ -147,34 +147,39 @@ public record StatusView(
 
   private static Node node(
       String name, List<EndpointReport> endpoints, List<EtcdReport> topologies) {
-    List<NodeReport> reports =
+    List<EndpointReport.Node> entries =
         endpoints.stream()
             .flatMap(e -> e.nodes().stream())
             .filter(node -> node.name().equals(name))
-            .flatMap(node -> Stream.ofNullable(node.report()))
             .toList();
+    List<NodeReport> reports =
+        entries.stream().flatMap(node -> Stream.ofNullable(node.report())).toList();
     List<String> holds =
-        reports.stream()
-            .flatMap(report -> report.held().stream())
-            .map(IpAddress::toString)
-            .toList();
-    boolean fit = reports.stream().allMatch(NodeReport::mayHold);
+        entries.stream().flatMap(node -> node.held().stream()).map(IpAddress::toString).toList();
     long working = reports.stream().mapToLong(NodeReport::healthyLoadBalancers).sum();
     long balancers = reports.stream().mapToLong(report -> report.loadBalancers().size()).sum();
     return new Node(
         name,
         holds,
-        reports.isEmpty()
-            ? new Fact("silent", Mark.UNKNOWN)
-            : !holds.isEmpty()
-                ? new Fact("holder", Mark.GOOD)
-                : new Fact(Standby.text(reports).orElse("cannot take over"), Mark.of(fit)),
+        entries.stream().anyMatch(node -> node.partialFailure() != null)
+            ? new Fact("partial failure", Mark.BAD)
+            : role(reports, !holds.isEmpty()),
         reports.isEmpty()
             ? Fact.UNKNOWN
             : new Fact(working + " of " + balancers + " work", Mark.of(working == balancers)),
         apiServer(name, endpoints),
         member(name, topologies),
         mayGoDown(name, topologies));
+  }
+
+  private static Fact role(List<NodeReport> reports, boolean holds) {
+    if (reports.isEmpty()) {
+      return new Fact("silent", Mark.UNKNOWN);
+    }
+    boolean fit = reports.stream().allMatch(NodeReport::mayHold);
+    return holds
+        ? new Fact("holder", Mark.GOOD)
+        : new Fact(Standby.text(reports).orElse("cannot take over"), Mark.of(fit));
   }
 
   private static Fact member(String node, List<EtcdReport> topologies) {

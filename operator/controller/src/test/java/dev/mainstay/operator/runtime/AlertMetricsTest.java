@@ -167,7 +167,14 @@ class AlertMetricsTest {
         var watches = watches()) {
       observer.watch(
           List.of(
-              new EndpointTargets("main", List.of(ip("127.0.0.1")), 9, 9, Map.of(), Map.of(), 0)));
+              new EndpointTargets(
+                  "main",
+                  List.of(ip("127.0.0.1")),
+                  9,
+                  9,
+                  Map.of("cp-1", ip("127.0.0.1")),
+                  Map.of(),
+                  0)));
       watches.update(List.of(EtcdSamples.watch("main", List.of(etcd.url(1)), "")));
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))

@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.facts;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
@@ -28,7 +29,8 @@ import java.util.stream.Collectors;
  * @param own what this replica sees of the selected nodes
  * @param reporting selected nodes that reported recently
  * @param views of all replicas together, one for each virtual IP in the order of the spec
- * @param replicas nodes of all replicas that answered recently, including this replica
+ * @param replicas nodes of all replicas that answered recently, including this replica, except
+ *     nodes with a partial failure
  * @param dead virtual IPs that have not answered this replica for a while, so that the node that
  *     answered last does not count any more
  * @param ports by virtual IP, by node of a replica, what it found on the clients' port
@@ -42,7 +44,7 @@ public record Holders(
     Set<IpAddress> dead,
     Map<IpAddress, Map<String, PortCheck>> ports) {
   /** Longer than every planned move. */
-  private static final Duration DEAD = Duration.ofSeconds(10);
+  static final Duration DEAD = Duration.ofSeconds(10);
 
   /**
    * Combines the observations of all replicas.
@@ -63,15 +65,21 @@ public record Holders(
       String self,
       Map<String, HolderSight> peers,
       Map<IpAddress, String> leases) {
-    Map<IpAddress, AddressView> answers = new TreeMap<>();
+    Map<IpAddress, AddressView> probes = new TreeMap<>();
     view.addresses()
         .forEach(
             (address, seen) -> {
               if (addresses.contains(address) && seen.lastAttempt() != null && !seen.stuck(now)) {
-                answers.put(address, seen);
+                probes.put(address, seen);
               }
             });
     HolderSight sight = view.holders(now);
+    PartialFailures broken = view.partialFailures(now);
+    Map<String, HolderSight> all = new TreeMap<>(peers);
+    all.keySet().removeIf(broken::contains);
+    var observer = new BrokenObserver(self, sight, Map.copyOf(all), now);
+    Map<IpAddress, AddressView> answers =
+        broken.contains(self) ? observer.corrected(probes) : probes;
     HolderSight own =
         new HolderSight(
             EndpointView.answers(answers),
@@ -79,8 +87,9 @@ public record Holders(
             among(nodes, addresses, sight.kernels()),
             among(nodes, sight.heard()),
             sight.clientPorts());
-    Map<String, HolderSight> all = new TreeMap<>(peers);
-    all.put(self, own);
+    all.put(self, broken.contains(self) ? observer.contribution(own) : own);
+    Set<String> replicas = new TreeSet<>(all.keySet());
+    replicas.removeIf(broken::contains);
     boolean leased = !leases.isEmpty();
     if (leased) {
       own = own.withClaims(claims(leases, own.heard()));
@@ -92,7 +101,7 @@ public record Holders(
         own,
         Snapshot.reports(nodes, view, now).keySet(),
         addresses.stream().map(address -> HolderViews.of(address, all, leased)).toList(),
-        all.keySet(),
+        replicas,
         dead(answers, now),
         ports(all));
   }

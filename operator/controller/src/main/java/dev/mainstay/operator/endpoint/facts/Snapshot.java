@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.dataplane.ClientPort;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -289,7 +290,21 @@ public record Snapshot(
 
   /** Number of nodes that hold an address or could take over at once. */
   public long readyNodes() {
-    return reports().values().stream().filter(NodeReport::mayHold).count();
+    return healthyReports().values().stream().filter(NodeReport::mayHold).count();
+  }
+
+  /** Those of the selected nodes. */
+  public PartialFailures partialFailures() {
+    Map<String, String> evidence = new TreeMap<>(view.partialFailures(now).evidence());
+    evidence.keySet().retainAll(nodes.keySet());
+    return new PartialFailures(evidence);
+  }
+
+  /** The {@link #reports()} of the nodes without a partial failure. */
+  public Map<String, NodeReport> healthyReports() {
+    Map<String, NodeReport> reports = reports();
+    reports.keySet().removeIf(partialFailures()::contains);
+    return reports;
   }
 
   /** Number of API servers: there is one on each selected node that has an address. */

@@ -66,6 +66,22 @@ public record EndpointView(
     return HolderSight.of(this, now);
   }
 
+  public PartialFailures partialFailures(Instant now) {
+    return PartialFailures.of(nodes.values(), now);
+  }
+
+  /**
+   * Whether the reporting node is demoted, and has left this virtual IP to another node. If it does
+   * not hear that node, it keeps the address, but no longer announces it.
+   */
+  public boolean hasYielded(NodeReport report, IpAddress address) {
+    return report.demoted()
+        && nodes.values().stream()
+            .filter(sight -> sight.failures() == 0)
+            .flatMap(sight -> Stream.ofNullable(sight.report()))
+            .anyMatch(other -> !other.demoted() && other.held().contains(address));
+  }
+
   /** By virtual IP, the node that answers now; without virtual IPs that do not answer. */
   public Map<IpAddress, String> answers() {
     return answers(addresses);

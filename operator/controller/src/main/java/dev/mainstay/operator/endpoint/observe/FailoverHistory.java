@@ -67,7 +67,7 @@ public final class FailoverHistory {
       Transition first = move.getFirst();
       int known = indexOf(history, first);
       if (known < 0) {
-        if (tooOld(history, first)) {
+        if (tooOld(history, first) || seenLate(history, move)) {
           continue;
         }
         history.addFirst(entry(move, cause.apply(first)));
@@ -180,6 +180,23 @@ public final class FailoverHistory {
    */
   private static boolean tooOld(List<Failover> history, Transition t) {
     return history.size() >= MAX && t.at().isBefore(Instant.parse(history.getLast().at()));
+  }
+
+  /**
+   * A node that hears nothing keeps the address, so its replica sees the move only after the
+   * repair.
+   */
+  private static boolean seenLate(List<Failover> history, List<Transition> move) {
+    Transition first = move.getFirst();
+    return move.stream().allMatch(t -> t.observer().equals(t.from()))
+        && history.stream()
+            .filter(f -> f.address().equals(first.address().toString()))
+            .filter(f -> first.observer().equals(f.from()) || first.observer().equals(f.to()))
+            .filter(f -> Instant.parse(f.at()).isBefore(first.at()))
+            .max(Comparator.comparing(f -> Instant.parse(f.at())))
+            .filter(
+                f -> first.observer().equals(f.from()) && f.cause().equals(PartialFailures.CAUSE))
+            .isPresent();
   }
 
   private static boolean near(Instant a, Instant b) {

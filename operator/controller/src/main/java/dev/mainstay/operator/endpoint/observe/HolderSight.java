@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param kernels by virtual IP, nodes whose kernel has the address; also only nodes that answered
  *     the last poll
  * @param heard nodes that reported recently. An address missing from such a node's claims and
- *     kernel is not on that node
+ *     kernel is not on that node, or the node {@linkplain EndpointView#hasYielded has yielded} it
  * @param clientPorts by virtual IP that answers; empty from an older replica
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -75,7 +75,7 @@ public record HolderSight(
               }
               heard.add(node);
               for (NodeReport.Vrrp vrrp : sight.report().vrrp()) {
-                if (vrrp.routed()) {
+                if (vrrp.routed() || view.hasYielded(sight.report(), vrrp.address())) {
                   continue;
                 }
                 if (vrrp.present()) {

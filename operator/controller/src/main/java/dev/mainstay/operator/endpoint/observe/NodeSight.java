@@ -85,7 +85,7 @@ public record NodeSight(
    * Whether the node could hold an address. This changes only when {@link #differsFrom} says so.
    */
   boolean mayHold(Family family) {
-    return !silent() && report != null && report.mayHold(family);
+    return !silent() && report != null && !report.demoted() && report.mayHold(family);
   }
 
   /**

@@ -19,6 +19,7 @@ import static dev.mainstay.operator.status.ConditionType.STALLED;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -86,9 +87,17 @@ final class Conditions {
                 seen.holders().ports(),
                 was(seen, AVAILABLE))
             : LostAddresses.explain(answering, seen, plan);
-    put(set, AVAILABLE, available);
+    PartialFailures broken = seen.partialFailures();
+    put(
+        set,
+        AVAILABLE,
+        available.truth() == Truth.TRUE ? available : BrokenNodes.mention(available, broken));
     Line tolerant =
         LostAddresses.explain(FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)), seen, plan);
+    tolerant =
+        tolerant.truth() == Truth.TRUE
+            ? BrokenNodes.mention(tolerant, broken)
+            : BrokenNodes.fail(tolerant, broken);
     put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, seen.reports()));
     Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);

@@ -36,6 +36,7 @@ public final class EndpointMetrics {
   private final MultiGauge apiServersUp;
   private final MultiGauge apiServersDown;
   private final MultiGauge certificates;
+  private final MultiGauge partialFailures;
 
   /**
    * Creates it.
@@ -82,6 +83,11 @@ public final class EndpointMetrics {
             registry,
             "mainstay.endpoint.api.server.certificate.expiry.timestamp.seconds",
             "When the certificate of the node's API server expires. Only the leader knows.");
+    this.partialFailures =
+        gauge(
+            registry,
+            "mainstay.endpoint.partial.failure",
+            "1 while the node runs, but cannot serve clients; the label evidence says why.");
     observer.onTransition(
         (endpoint, t) ->
             (t.to().equals(t.from())
@@ -98,6 +104,7 @@ public final class EndpointMetrics {
     List<MultiGauge.Row<?>> serversUp = new ArrayList<>();
     List<MultiGauge.Row<?>> serversDown = new ArrayList<>();
     List<MultiGauge.Row<?>> expire = new ArrayList<>();
+    List<MultiGauge.Row<?>> broken = new ArrayList<>();
     for (String endpoint : observer.endpoints()) {
       expiries
           .apply(endpoint)
@@ -108,6 +115,7 @@ public final class EndpointMetrics {
                           Tags.of("endpoint", endpoint, "node", node), at.getEpochSecond())));
       EndpointView view = observer.view(endpoint);
       Tags ofEndpoint = Tags.of("endpoint", endpoint);
+      broken.addAll(partialFailures(view, ofEndpoint));
       Optional<NodeReport> best =
           reports(view).stream().max(Comparator.comparingInt(NodeReport::backendsUp));
       serversUp.add(row(ofEndpoint, best.map(NodeReport::backendsUp)));
@@ -131,6 +139,20 @@ public final class EndpointMetrics {
     apiServersUp.register(serversUp, true);
     apiServersDown.register(serversDown, true);
     certificates.register(expire, true);
+    partialFailures.register(broken, true);
+  }
+
+  /** One series for each node, whatever texts the agents send. */
+  private List<MultiGauge.Row<?>> partialFailures(EndpointView view, Tags tags) {
+    Map<String, String> evidence = view.partialFailures(clock.instant()).evidence();
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (String node : view.nodes().keySet()) {
+      rows.add(
+          MultiGauge.Row.of(
+              tags.and("node", node, "evidence", evidence.getOrDefault(node, "")),
+              evidence.containsKey(node) ? 1 : 0));
+    }
+    return rows;
   }
 
   private Counter moves(String endpoint, IpAddress address) {
@@ -175,7 +197,10 @@ public final class EndpointMetrics {
   static double holders(EndpointView view, IpAddress address) {
     List<NodeReport> reports = reports(view);
     List<NodeReport.Vrrp> known =
-        reports.stream().flatMap(report -> report.vrrp(address).stream()).toList();
+        reports.stream()
+            .filter(report -> !view.hasYielded(report, address))
+            .flatMap(report -> report.vrrp(address).stream())
+            .toList();
     return reports.isEmpty() || known.stream().anyMatch(NodeReport.Vrrp::routed)
         ? Double.NaN
         : known.stream().filter(NodeReport.Vrrp::present).count();

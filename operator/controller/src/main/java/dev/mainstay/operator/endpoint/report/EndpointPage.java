@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Address;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 public final class EndpointPage {
   private static final int MOVES = 5;
+  private static final String BROKEN = "PARTIAL FAILURE";
 
   private EndpointPage() {}
 
@@ -73,6 +75,11 @@ public final class EndpointPage {
   /** Problems with the address; empty if there are none. */
   public static List<String> remarks(Address address, List<Node> all) {
     List<String> remarks = new ArrayList<>();
+    for (Node node : all) {
+      if (node.partialFailure() != null) {
+        remarks.add(PartialFailures.message(node.name(), node.partialFailure()));
+      }
+    }
     String nodes = address.onNodes().stream().sorted().collect(Collectors.joining(" and "));
     if (address.onNodes().size() > 1) {
       remarks.add(
@@ -112,13 +119,13 @@ public final class EndpointPage {
           report == null
               ? List.of(
                   node.name(),
-                  "not known",
+                  node.partialFailure() == null ? "not known" : BROKEN,
                   "-",
                   "-",
                   seen == null ? "NEVER" : "SILENT for " + age(seen, now))
               : List.of(
                   node.name(),
-                  role(report),
+                  role(node, report),
                   report.healthyLoadBalancers() + " of " + report.loadBalancers().size(),
                   apiServers(report),
                   "now"));
@@ -126,10 +133,13 @@ public final class EndpointPage {
     return TextTable.of(rows);
   }
 
-  private static String role(NodeReport report) {
-    List<IpAddress> held = report.held();
+  private static String role(Node node, NodeReport report) {
+    List<IpAddress> held = node.held();
     if (!held.isEmpty()) {
       return "has " + IpAddress.join(" ", held);
+    }
+    if (node.partialFailure() != null) {
+      return BROKEN;
     }
     return Standby.text(List.of(report))
         .orElseGet(() -> "CANNOT take over (VRRP: %s)".formatted(states(report)));

@@ -58,8 +58,15 @@ public record EndpointReport(
    *
    * @param report its report; null if the node is silent
    * @param seen when its last report came; null if none ever did
+   * @param partialFailure the evidence; null if it has none
+   * @param held virtual IPs on which clients reach it
    */
-  public record Node(String name, @Nullable NodeReport report, @Nullable Instant seen) {}
+  public record Node(
+      String name,
+      @Nullable NodeReport report,
+      @Nullable Instant seen,
+      @Nullable String partialFailure,
+      List<IpAddress> held) {}
 
   /** Pure. {@code history}: the moves in the resource, when it was last read. */
   public static EndpointReport of(
@@ -82,12 +89,20 @@ public record EndpointReport(
             .filter(Address::routed)
             .map(address -> address.address().toString())
             .collect(Collectors.toSet());
+    Map<String, String> broken = view.partialFailures(now).evidence();
     return new EndpointReport(
         endpoint,
         addresses,
         new TreeMap<>(view.nodes())
             .values().stream()
-                .map(s -> new Node(s.node(), s.fresh(now).orElse(null), s.seen()))
+                .map(
+                    s ->
+                        new Node(
+                            s.node(),
+                            s.fresh(now).orElse(null),
+                            s.seen(),
+                            broken.get(s.node()),
+                            held(view, s, now)))
                 .toList(),
         Move.timeline(history, view.transitions(), routed));
   }
@@ -95,6 +110,12 @@ public record EndpointReport(
   /** Whether this replica has not asked an address lately, so that its state is not known. */
   public static boolean isStale(@Nullable Instant askedAt, Instant now) {
     return askedAt == null || askedAt.plus(STALE).isBefore(now);
+  }
+
+  private static List<IpAddress> held(EndpointView view, NodeSight node, Instant now) {
+    return node.fresh(now).stream()
+        .flatMap(report -> report.held().stream().filter(a -> !view.hasYielded(report, a)))
+        .toList();
   }
 
   private static Address address(

@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
@@ -72,8 +73,8 @@ final class EventTexts {
   }
 
   /**
-   * Lists moves first, then conditions that became true or stopped being true, then the outcome of
-   * a switchover request that no move reports.
+   * Lists moves first, then new partial failures, then conditions that became true or stopped being
+   * true, then the outcome of a switchover request that no move reports.
    *
    * @param before the last status whose changes were reported; null if there was none
    */
@@ -86,6 +87,15 @@ final class EventTexts {
         .limit(Math.max(0, next.failovers() - known.failovers()))
         .map(EventTexts::item)
         .forEach(news::add);
+    Map<String, String> broken = partialFailures(now);
+    broken.keySet().removeAll(partialFailures(before).keySet());
+    broken.forEach(
+        (node, evidence) ->
+            news.add(
+                new Item(
+                    false,
+                    EndpointReason.PARTIAL_FAILURE,
+                    PartialFailures.message(node, evidence))));
     Optional.ofNullable(now.conditions()).stream()
         .flatMap(List::stream)
         .filter(c -> !QUIET.contains(c.type()))
@@ -161,6 +171,18 @@ final class EventTexts {
         completed,
         completed ? EndpointReason.SWITCHOVER : EndpointReason.SWITCHOVER_REFUSED,
         Objects.requireNonNullElse(answer.message(), ""));
+  }
+
+  private static Map<String, String> partialFailures(@Nullable ControlPlaneEndpointStatus status) {
+    Map<String, String> evidence = new TreeMap<>();
+    if (status != null && status.nodes() != null) {
+      for (ControlPlaneEndpointStatus.NodeStatus node : status.nodes()) {
+        if (node.partialFailure() != null) {
+          evidence.put(node.name(), node.partialFailure());
+        }
+      }
+    }
+    return evidence;
   }
 
   private static List<Failover> history(ControlPlaneEndpointStatus status) {

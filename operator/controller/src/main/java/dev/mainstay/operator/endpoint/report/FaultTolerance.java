@@ -3,6 +3,8 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -67,8 +69,7 @@ public final class FaultTolerance implements AddressSurvival {
   static boolean doesWithout(
       String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
     List<NodeReport> independent =
-        view.nodes().values().stream()
-            .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
+        spares(view, node, leaving, view.partialFailures(now))
             .flatMap(sight -> sight.fresh(now).stream())
             .filter(report -> report.backendsUp() > 0 && report.backendsDown().contains(node))
             .toList();
@@ -92,12 +93,18 @@ public final class FaultTolerance implements AddressSurvival {
     if (!view.nodes().isEmpty() && !view.nodes().containsKey(node)) {
       return Outlook.SURVIVES;
     }
+    PartialFailures broken = view.partialFailures(now);
     List<Optional<NodeReport>> others =
-        view.nodes().values().stream()
-            .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
-            .map(sight -> sight.fresh(now))
-            .toList();
+        spares(view, node, leaving, broken).map(sight -> sight.fresh(now)).toList();
     List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();
+    // Its API server and etcd member may pass their checks, but the cluster must not depend on
+    // them.
+    if (!broken.isEmpty() && !broken.contains(node) && reports.size() <= view.nodes().size() / 2) {
+      return new Outlook(
+          Truth.FALSE,
+          "ControlPlaneEndpoint %s would be left without a majority of healthy nodes, because of the partial failure of %s"
+              .formatted(endpoint, String.join(", ", new TreeSet<>(broken.evidence().keySet()))));
+    }
     Set<IpAddress> addresses =
         served(
             view.addresses().keySet(),
@@ -119,6 +126,13 @@ public final class FaultTolerance implements AddressSurvival {
             : "no other node can hold the virtual IPs of ControlPlaneEndpoint " + endpoint);
   }
 
+  private static Stream<NodeSight> spares(
+      EndpointView view, String node, Set<String> leaving, PartialFailures broken) {
+    return view.nodes().values().stream()
+        .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
+        .filter(sight -> !broken.contains(sight.node()));
+  }
+
   /**
    * The condition FaultTolerant.
    *
@@ -126,10 +140,12 @@ public final class FaultTolerance implements AddressSurvival {
    *     seconds, because its agent may only restart. It never makes the condition True
    */
   static Line of(Snapshot seen, boolean was) {
-    Map<String, NodeReport> answering = new TreeMap<>(seen.reports());
+    Map<String, NodeReport> answering = new TreeMap<>(seen.healthyReports());
     answering.keySet().removeAll(silent(seen));
     Line now = of(seen, answering);
-    if (now.truth() == Truth.TRUE || !was || of(seen, seen.reports()).truth() != Truth.TRUE) {
+    if (now.truth() == Truth.TRUE
+        || !was
+        || of(seen, seen.healthyReports()).truth() != Truth.TRUE) {
       return now;
     }
     return new Line(
@@ -201,8 +217,12 @@ public final class FaultTolerance implements AddressSurvival {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; only %d of %d nodes report, and none of them may fail now. If the others are down,"
-                  .formatted(counts, reports.size(), seen.nodes().size())
+          "%s; only %d of %d nodes %s, and none of them may fail now. If the others are down,"
+                  .formatted(
+                      counts,
+                      reports.size(),
+                      seen.nodes().size(),
+                      seen.partialFailures().isEmpty() ? "report" : "are healthy")
               + " stacked etcd would lose its quorum.");
     }
     String even =

@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
@@ -112,6 +113,10 @@ final class MoveCause {
   static Cause observed(
       Transition move, EndpointPlan plan, EndpointView view, Instant now, String program) {
     String from = move.from();
+    PartialFailures broken = view.partialFailures(now);
+    if (from != null && broken.contains(from)) {
+      return new Cause(Kind.Failover, PartialFailures.CAUSE);
+    }
     NodeSight sight = from == null ? null : view.nodes().get(from);
     Optional<NodeReport> report =
         Optional.ofNullable(sight).filter(s -> s.failures() == 0).flatMap(s -> s.fresh(now));
@@ -124,6 +129,10 @@ final class MoveCause {
     String state = report.get().vrrp(move.address()).map(NodeReport.Vrrp::state).orElse("None");
     if (state.equals(NodeReport.Vrrp.WITHDRAWN)) {
       return new Cause(Kind.Switchover, "Cordoned");
+    }
+    // A standby that hears nothing takes the address from a healthy holder.
+    if (broken.contains(move.to()) && report.get().mayHold(move.address().family())) {
+      return new Cause(Kind.Failover, PartialFailures.CAUSE);
     }
     if (state.equals("BACKUP")
         && report.get().mayHold(move.address().family())

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
@@ -36,7 +37,10 @@ final class Progress {
         };
     var busy = new Line(Truth.TRUE, ready.reason(), ready.message());
     boolean stalled = step instanceof Step.Stop;
-    set.put(ConditionType.READY, ready);
+    PartialFailures broken = seen.partialFailures();
+    set.put(
+        ConditionType.READY,
+        stalled ? BrokenNodes.mention(ready, broken) : BrokenNodes.fail(ready, broken));
     set.put(ConditionType.STALLED, stalled ? busy : NOT_STALLED);
     set.put(ConditionType.RECONCILING, stalled || step instanceof Step.Done ? NOTHING_TO_DO : busy);
   }

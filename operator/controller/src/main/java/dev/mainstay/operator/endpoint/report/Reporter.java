@@ -40,6 +40,7 @@ public final class Reporter {
   private final Provider.OfNode providers;
   private final Heartbeat heartbeat = new Heartbeat();
   private final NewField certNotAfter = new NewField(".certNotAfter");
+  private final NewField partialFailure = new NewField(".partialFailure");
 
   public Reporter(EventRecorder events, Clock clock, Provider.OfNode providers) {
     this.providers = providers;
@@ -78,7 +79,8 @@ public final class Reporter {
                 memory.spans.time(Span.HOLDER_IN_DOUBT, doubt),
                 memory.spans.time(Span.ONE_SIDED, !seen.holders().oneSided().isEmpty())),
             failovers(seen, memory, outcome, moves),
-            certNotAfter.writable(seen.now()));
+            certNotAfter.writable(seen.now()),
+            partialFailure.writable(seen.now()));
     warnOfCertificates(seen, memory, after);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
@@ -117,7 +119,8 @@ public final class Reporter {
     // An interrupt says that this replica no longer leads.
     if (Thread.currentThread().isInterrupted()
         || heartbeat.explains(error, clock.instant())
-        || certNotAfter.explains(error, clock.instant())) {
+        || certNotAfter.explains(error, clock.instant())
+        || partialFailure.explains(error, clock.instant())) {
       return ErrorStatusUpdateControl.noStatusUpdate();
     }
     ControlPlaneEndpointStatus before = status(endpoint);

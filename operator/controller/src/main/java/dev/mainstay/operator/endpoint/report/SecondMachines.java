@@ -26,7 +26,8 @@ final class SecondMachines {
       seen.reports()
           .forEach(
               (holder, report) -> {
-                if (view.heard().contains(holder)) {
+                if (view.heard().contains(holder)
+                    && !seen.view().hasYielded(report, view.address())) {
                   report.alsoAnswering().getOrDefault(view.address(), List.of()).stream()
                       .flatMap(mac -> text(seen, view, holder, mac).stream())
                       .forEach(texts::add);
@@ -66,7 +67,12 @@ final class SecondMachines {
     Optional<NodeSight> node =
         seen.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
     if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
-      return Optional.empty();
+      // The other sources leave out the address of a demoted node, because it should be muted.
+      return node.filter(n -> keeps(seen, n, address))
+          .map(
+              n ->
+                  "Virtual IP %s is on node %s, but the demoted node %s answers for it, too. Repair that node, or power it off."
+                      .formatted(address, holder, n.node()));
     }
     String second =
         node.map(
@@ -85,6 +91,11 @@ final class SecondMachines {
   private static boolean has(NodeSight node, String mac) {
     NodeReport last = node.report();
     return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
+  }
+
+  private static boolean keeps(Snapshot seen, NodeSight node, IpAddress address) {
+    NodeReport last = node.report();
+    return last != null && last.held().contains(address) && seen.view().hasYielded(last, address);
   }
 
   private static boolean runs(NodeSight node, IpAddress address) {

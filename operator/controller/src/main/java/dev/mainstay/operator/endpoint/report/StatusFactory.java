@@ -10,6 +10,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
@@ -42,13 +43,17 @@ final class StatusFactory {
 
   private StatusFactory() {}
 
-  /** {@code withDates}: whether the CRD takes {@code nodes[].certNotAfter}. */
+  /**
+   * {@code withDates}, {@code withEvidence}: whether the CRD takes {@code nodes[].certNotAfter} and
+   * {@code nodes[].partialFailure}.
+   */
   static ControlPlaneEndpointStatus status(
       Snapshot seen,
       Outcome outcome,
       Doubts doubts,
       @Nullable FailoverStatus failover,
-      boolean withDates) {
+      boolean withDates,
+      boolean withEvidence) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
     seen.holders().views().forEach(view -> holders.put(view.address(), view));
@@ -76,7 +81,7 @@ final class StatusFactory {
         seen.readyNodes() + "/" + seen.nodes().size(),
         seen.backendsUp() + "/" + seen.backends(),
         addresses,
-        nodes(seen, withDates ? seen.surroundings().dates() : CertificateDates.NONE),
+        nodes(seen, withDates ? seen.surroundings().dates() : CertificateDates.NONE, withEvidence),
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
@@ -142,7 +147,10 @@ final class StatusFactory {
         .orElse(Timestamps.format(seen.now()));
   }
 
-  private static List<NodeStatus> nodes(Snapshot seen, CertificateDates dates) {
+  private static List<NodeStatus> nodes(
+      Snapshot seen, CertificateDates dates, boolean withEvidence) {
+    PartialFailures broken = seen.partialFailures();
+    Set<String> holders = seen.holders().nodes();
     List<NodeStatus> result = new ArrayList<>();
     seen.nodeAddresses().entrySet().stream()
         .limit(MAX_NODES)
@@ -151,18 +159,20 @@ final class StatusFactory {
               NodeSight sight = seen.view().nodes().get(n.getKey());
               Optional<NodeReport> report =
                   Optional.ofNullable(sight).flatMap(s -> s.fresh(seen.now()));
+              boolean fault = broken.contains(n.getKey()) && !holders.contains(n.getKey());
               result.add(
                   new NodeStatus(
                       n.getKey(),
                       n.getValue().map(IpAddress::toString).orElse(null),
-                      report.map(StatusFactory::role).orElse(Role.Unknown),
+                      report.map(r -> fault ? Role.Fault : role(r)).orElse(Role.Unknown),
                       report.map(r -> r.healthyLoadBalancers() + "/2").orElse(null),
                       report.map(NodeReport::backendsUp).orElse(null),
                       report.map(NodeReport::config).map(NodeReport.Config::hash).orElse(null),
                       report.isPresent() || sight == null || sight.seen() == null
                           ? null
                           : Timestamps.format(sight.seen()),
-                      dates.notAfter(n.getKey()).map(Instant::toString).orElse(null)));
+                      dates.notAfter(n.getKey()).map(Instant::toString).orElse(null),
+                      withEvidence ? broken.evidence().get(n.getKey()) : null));
             });
     return result;
   }

@@ -69,6 +69,9 @@ public final class DrainProgress {
   private void confirmation(String other) {
     NodeReport report = reports.get(other);
     boolean holds = seen.holders().nodes().contains(other);
+    if (!holds && seen.partialFailures().contains(other)) {
+      return; // it has no clients, and may be unable to confirm
+    }
     if (report == null) {
       if (holds || (seen.ready(other) && !seen.drain().releases(other))) {
         silent(other);

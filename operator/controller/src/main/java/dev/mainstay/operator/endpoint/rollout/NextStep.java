@@ -166,6 +166,9 @@ public final class NextStep {
     Predicate<IpAddress> held =
         address -> holders.getOrDefault(address, Optional.empty()).isPresent();
     Map<String, NodeReport> reports = seen.reports();
+    // Fitness does not know of these, because the roll-out that ends a demotion must not wait for
+    // it.
+    Map<String, String> broken = seen.partialFailures().evidence();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())
         .map(VrrpPlan.Candidate::node)
@@ -177,8 +180,8 @@ public final class NextStep {
                   node,
                   sight != null && (sight.seen() != null || sight.failures() > 0),
                   seen.cordoned(node),
-                  fitness.unfit(node, held),
-                  reports.containsKey(node),
+                  broken.containsKey(node) ? "it " + broken.get(node) : fitness.unfit(node, held),
+                  reports.containsKey(node) || broken.containsKey(node),
                   state.holding().keySet().stream()
                       .filter(component -> state.runsOn(node, component))
                       .allMatch(component -> state.isNewest(component, node)),

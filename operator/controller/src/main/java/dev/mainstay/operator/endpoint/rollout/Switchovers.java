@@ -99,7 +99,7 @@ public final class Switchovers {
    *
    * @param polled whether this process has polled its status at least once
    * @param unfit why it could not take over now, or empty
-   * @param heard whether it reported recently
+   * @param heard whether it reported recently, or its peers did about it
    * @param current whether its keepalived pod has the newest template
    * @param offline virtual IPs whose network it lacks; it can still take the others
    */

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
+import static dev.mainstay.operator.testing.Addresses.prefixes;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
@@ -10,6 +11,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
@@ -23,6 +25,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.protocol.report.PartialFailure;
 import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDate.Kind;
 import dev.mainstay.operator.status.CertificateDates;
@@ -82,7 +85,11 @@ final class ObservedCluster {
             Map.of(
                 "lb-a", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down),
                 "lb-b", new LoadBalancer(true, up, LB_HASH, true, Map.of(), down)),
-            List.of(new NodeReport.Nic("eth0", "02:00:00:00:00:1" + node.charAt(3), List.of())),
+            List.of(
+                new NodeReport.Nic(
+                    "eth0",
+                    "02:00:00:00:00:1" + node.charAt(3),
+                    prefixes("192.0.2.1" + node.charAt(3) + "/24"))),
             List.of(),
             true,
             new NodeReport.Kubelet(
@@ -146,6 +153,25 @@ final class ObservedCluster {
             NOW,
             0));
     return this;
+  }
+
+  /** The reporter says this of a node. If that is the reporter itself, it is demoted. */
+  ObservedCluster says(String reporter, String node, String evidence) {
+    var failure =
+        new PartialFailure(ip("192.0.2.1" + node.charAt(3)), reporter.equals(node), evidence);
+    NodeReport report = sights.get(reporter).report().withPartialFailures(List.of(failure));
+    sights.put(reporter, new NodeSight(reporter, report, NOW, 0));
+    return this;
+  }
+
+  ObservedCluster neverReported(String node) {
+    sights.put(node, new NodeSight(node, null, null, 5));
+    return this;
+  }
+
+  /** What a replica sees that gets this answer on the virtual IP. */
+  EndpointView view(AddressView answer) {
+    return new EndpointView(Map.of(VIP, answer), sights, List.of());
   }
 
   ObservedCluster clientPort(PortCheck.Result found) {
@@ -257,6 +283,7 @@ final class ObservedCluster {
         new Outcome(plan, new Rendering(LB, keepalived), step, null),
         new Doubts(doubt, Duration.ZERO),
         new FailoverStatus(0L, null, null, null),
+        true,
         true);
   }
 

@@ -43,6 +43,9 @@ final class NetworkedNodes {
   /** Interfaces whose kube-vip has ended, because they were down when it started. */
   final List<Cable> crashed = new ArrayList<>();
 
+  /** Nodes that have every address beside its holder, because they hear no VRRP. */
+  final Set<String> deaf = new TreeSet<>();
+
   /** Networks that pass no packet although their links are up. */
   final Set<Integer> split = new TreeSet<>();
 
@@ -94,7 +97,7 @@ final class NetworkedNodes {
   }
 
   boolean has(String node, int network) {
-    if (split.contains(network) && runsKeepalived(node, network)) {
+    if ((split.contains(network) || deaf.contains(node)) && runsKeepalived(node, network)) {
       return competes(node, network);
     }
     return node.equals(elected.get(network)) && !renewed.contains(new Cable(node, network));

@@ -289,6 +289,11 @@ public record NodeReport(
         .toList();
   }
 
+  /** Whether the node has taken the lowest priority in a network, because of a partial failure. */
+  public boolean demoted() {
+    return partialFailures.stream().anyMatch(PartialFailure::demoted);
+  }
+
   /** HAProxy processes of the pair that answer. */
   public long healthyLoadBalancers() {
     return loadBalancers.values().stream().filter(LoadBalancer::healthy).count();
