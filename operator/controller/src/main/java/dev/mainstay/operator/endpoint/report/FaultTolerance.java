@@ -97,8 +97,7 @@ public final class FaultTolerance implements AddressSurvival {
     List<Optional<NodeReport>> others =
         spares(view, node, leaving, broken).map(sight -> sight.fresh(now)).toList();
     List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();
-    // Its API server and etcd member may pass their checks, but the cluster must not depend on
-    // them.
+    // Its API server and etcd member may pass their checks, but they are not reliable.
     if (!broken.isEmpty() && !broken.contains(node) && reports.size() <= view.nodes().size() / 2) {
       return new Outlook(
           Truth.FALSE,

@@ -166,8 +166,7 @@ public final class NextStep {
     Predicate<IpAddress> held =
         address -> holders.getOrDefault(address, Optional.empty()).isPresent();
     Map<String, NodeReport> reports = seen.reports();
-    // Fitness does not know of these, because the roll-out that ends a demotion must not wait for
-    // it.
+    // Fitness ignores these, because the roll-out that ends a demotion must not wait for it.
     Map<String, String> broken = seen.partialFailures().evidence();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())
