@@ -1,10 +1,12 @@
 package dev.mainstay.e2e.chaos;
 
+import dev.mainstay.e2e.PartialFailures;
 import dev.mainstay.e2e.chaos.Fault.Edit;
 import dev.mainstay.e2e.chaos.Fault.Kill;
 import dev.mainstay.e2e.lab.Evidence;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.PartialFault;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,8 @@ final class ChaosRun {
   /** Begins rounds until the time is over. */
   void run(Schedule schedule, Duration time) {
     Instant end = Instant.now().plus(time);
+    playPartialFault(schedule);
+    check();
     int rounds = 0;
     // The check for growth needs these rounds, also on a slow machine.
     while (rounds < Growth.FEWEST_SAMPLES - 1 || Instant.now().isBefore(end)) {
@@ -69,6 +73,18 @@ final class ChaosRun {
     progress.accept(
         "seed %d PASSED %d rounds; processes checked for growth: %s"
             .formatted(schedule.seed(), rounds, growth.checked()));
+  }
+
+  /** After a failure the fault stays, so that the evidence shows it. */
+  private void playPartialFault(Schedule schedule) {
+    var failures = new PartialFailures(lab.mainstay());
+    PartialFault fault = schedule.partialFault();
+    LabNode victim = failures.victim(fault);
+    progress.accept(
+        "seed %d, partial failure of %s: %s"
+            .formatted(schedule.seed(), victim.name(), fault.text()));
+    progress.accept("  " + failures.requestsDuring(fault, victim).orThrow());
+    PartialFault.repair(lab.cluster(), victim);
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.mainstay.e2e.chaos.Fault.OneWayCut;
 import dev.mainstay.e2e.chaos.Fault.PacketLoss;
 import dev.mainstay.e2e.chaos.Fault.PowerLoss;
 import dev.mainstay.e2e.chaos.Fault.Program;
+import dev.mainstay.e2e.lab.PartialFault;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,6 +40,12 @@ record Schedule(int seed) {
   /** Mainstay's processes on this node are not stopped, because a restart would hide a leak. */
   String spared() {
     return NODES.get(Math.floorMod(seed, NODES.size()));
+  }
+
+  /** The fault of the round that checks during the fault. Any six seeds in a row have all. */
+  PartialFault partialFault() {
+    List<PartialFault> all = List.of(PartialFault.values());
+    return all.get(Math.floorMod(seed, all.size()));
   }
 
   /** {@code number} begins with 1. Any five rounds in a row have every kind of fault. */

@@ -36,6 +36,10 @@ final class HttpAttempt implements AutoCloseable {
   /** The kernel repeats a lost SYN after about a second. */
   private static final Duration FIRST_SYN = Duration.ofMillis(900);
 
+  /** Its answer comes from etcd, and is larger than a packet. */
+  private static final String STORED_OBJECT =
+      "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication";
+
   /**
    * How an attempt ended.
    *
@@ -48,14 +52,31 @@ final class HttpAttempt implements AutoCloseable {
   private final byte[] request;
   private final Duration timeout;
   private final @Nullable SSLContext tls;
+  private final boolean anonymous;
   private final AtomicLong serial = new AtomicLong();
   // This limits the whole attempt. A time-out for each read would not stop a slow handshake.
   private final ScheduledThreadPoolExecutor deadlines = new ScheduledThreadPoolExecutor(1);
 
   HttpAttempt(String host, int port, boolean secure, String path, Duration timeout) {
+    this(host, port, secure ? trustAll() : null, true, path, timeout);
+  }
+
+  /** Reads an object as this user. An API server that has lost etcd still answers /version. */
+  HttpAttempt(String host, int port, SSLContext user, Duration timeout) {
+    this(host, port, user, false, STORED_OBJECT, timeout);
+  }
+
+  private HttpAttempt(
+      String host,
+      int port,
+      @Nullable SSLContext tls,
+      boolean anonymous,
+      String path,
+      Duration timeout) {
     this.address = new InetSocketAddress(host, port);
     this.timeout = timeout;
-    this.tls = secure ? trustAll() : null;
+    this.tls = tls;
+    this.anonymous = anonymous;
     this.request =
         "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: outage-probe\r\nConnection: close\r\n\r\n"
             .formatted(path, Family.hostPort(host, port))
@@ -64,8 +85,8 @@ final class HttpAttempt implements AutoCloseable {
   }
 
   /**
-   * Succeeds if the answer was 200 within the time-out, or 401: the request is anonymous, and some
-   * API servers refuse that.
+   * Succeeds if the answer was 200 within the time-out, or 401 for an anonymous request: some API
+   * servers refuse that.
    */
   Result run() {
     long began = System.nanoTime();
@@ -117,7 +138,7 @@ final class HttpAttempt implements AutoCloseable {
     if (status == null) {
       throw new EOFException("closed before the answer");
     }
-    return status.startsWith("HTTP/1.1 200") || status.startsWith("HTTP/1.1 401")
+    return status.startsWith("HTTP/1.1 200") || (anonymous && status.startsWith("HTTP/1.1 401"))
         ? null
         : Failure.HTTP_STATUS;
   }

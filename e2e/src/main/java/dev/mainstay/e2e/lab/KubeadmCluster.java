@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A real kubeadm cluster with stacked etcd. Each node is a container, and all are on one bridge.
@@ -31,6 +32,7 @@ public final class KubeadmCluster {
   private final boolean kept;
   private final ApiReader reader = new ApiReader(this);
   private volatile List<LabNode> nodes;
+  private volatile @Nullable LabNode avoided;
 
   KubeadmCluster(NodeSetup setup, boolean kept, List<LabNode> nodes) {
     this.name = setup.cluster();
@@ -210,8 +212,14 @@ public final class KubeadmCluster {
         .orElseThrow(() -> new LabException("no API server of cluster " + name + " answers"));
   }
 
+  /** A node that half works may pass the test of {@link #liveControlPlaneNode}, and then hang. */
+  void avoid(@Nullable LabNode node) {
+    avoided = node;
+  }
+
   private Optional<LabNode> firstThatAnswers(String path) {
     return controlPlaneNodes().stream()
+        .filter(n -> !n.equals(avoided))
         .filter(n -> LabDocker.running(n.containerId()) && answers(n.address(), path))
         .findFirst();
   }

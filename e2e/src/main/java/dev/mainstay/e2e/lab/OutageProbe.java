@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,7 @@ public final class OutageProbe implements AutoCloseable {
     private String path = "/version";
 
     private boolean secure = true;
+    private @Nullable SSLContext user;
     private int mostOpen = Integer.MAX_VALUE;
 
     private Builder(String address, int port) {
@@ -122,6 +124,12 @@ public final class OutageProbe implements AutoCloseable {
       return this;
     }
 
+    /** Reads an object from etcd with these certificates, instead of the path. */
+    public Builder readingAs(SSLContext certificates) {
+      this.user = certificates;
+      return this;
+    }
+
     /** Speaks HTTP without TLS. */
     public Builder withoutTls() {
       this.secure = false;
@@ -143,7 +151,10 @@ public final class OutageProbe implements AutoCloseable {
      * @throws LabException if there are no 100 good attempts in a row within a minute
      */
     public OutageProbe start() {
-      var attempt = new HttpAttempt(address, port, secure, path, timeout);
+      var attempt =
+          user == null
+              ? new HttpAttempt(address, port, secure, path, timeout)
+              : new HttpAttempt(address, port, user, timeout);
       // The first attempts are slow, because the Java code is not compiled yet. At the full pace,
       // more and more of them would wait on a busy machine.
       long end = System.nanoTime() + WARM_UP_LIMIT.toNanos();

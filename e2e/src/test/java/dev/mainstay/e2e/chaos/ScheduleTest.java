@@ -8,6 +8,7 @@ import dev.mainstay.e2e.chaos.Fault.Freeze;
 import dev.mainstay.e2e.chaos.Fault.Kill;
 import dev.mainstay.e2e.chaos.Fault.OnMachine;
 import dev.mainstay.e2e.chaos.Fault.PowerLoss;
+import dev.mainstay.e2e.lab.PartialFault;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -16,6 +17,12 @@ import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
   private static final int SEEDS = 40;
+
+  @Test
+  void sixSeedsHaveEveryPartialFault() {
+    assertThat(IntStream.rangeClosed(1, 6).mapToObj(seed -> new Schedule(seed).partialFault()))
+        .containsExactlyInAnyOrder(PartialFault.values());
+  }
 
   @Test
   void stepsDependOnlyOnTheSeed() {

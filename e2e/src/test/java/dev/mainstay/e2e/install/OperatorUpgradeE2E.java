@@ -120,7 +120,7 @@ class OperatorUpgradeE2E {
     assertThat(OldNft.ruleset(holder).orThrow("Debian 12's nft"))
         .contains("table ip mainstay_pool_");
 
-    // When the pool becomes larger than the previous version allowed
+    // When the pool becomes larger than version 0.2.0 allowed
     var pools = new Pools(cluster);
     var services = new Services(cluster);
     List<String> before = poolInstances();
