@@ -2,10 +2,10 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-partial-failures bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-22s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 images: ## build the image that a cluster needs; Docker is enough, and no lab is set up
 	@bash $(LAB)/preflight.sh image && bash $(LAB)/setup.sh engine && bash $(LAB)/setup.sh base && bash $(LAB)/package.sh
@@ -72,6 +72,9 @@ bench-maintenance: ## which writes fail in drains, a rolling reboot and the rest
 
 bench-failover: ## how long new connections fail: every profile with 10 runs, every peer with 5; two hours and more, goes on where it was stopped (ARGS="--minutes 20")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset failover $(ARGS)
+
+bench-partial-failures: ## how long requests fail while one node half works, beside kube-vip; about 40 minutes, goes on where it was stopped (ARGS="--rows firewall")
+	@bash $(LAB)/prepare.sh kube-vip && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset partial-failures $(ARGS)
 
 bench-throughput: ## what HAProxy in the path costs, and what it carries; about 15 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.ThroughputMain $(ARGS)

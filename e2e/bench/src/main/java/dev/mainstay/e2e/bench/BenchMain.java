@@ -11,8 +11,11 @@ import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.BenchmarksPage;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
+import dev.mainstay.e2e.bench.result.IdleSection;
+import dev.mainstay.e2e.bench.result.IdleTable;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
+import dev.mainstay.e2e.bench.result.PartialFailuresSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.result.Table;
 import dev.mainstay.e2e.bench.result.Testbed;
@@ -23,10 +26,12 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /** Measures the fault table in its own cluster and writes it to {@code e2e/target/bench}. */
@@ -35,6 +40,7 @@ public final class BenchMain {
 
   private final BenchOptions options;
   private final BenchFiles files;
+  private final BenchFiles idleFiles;
   private final BenchmarksPage page;
   private final Machine machine = Machine.now();
   private final Map<MeasuredSystem, Current> current = new EnumMap<>(MeasuredSystem.class);
@@ -46,8 +52,10 @@ public final class BenchMain {
   BenchMain(BenchOptions options, Path checkout) {
     this.options = options;
     this.files = new BenchFiles(checkout.resolve("e2e/target/bench"));
+    this.idleFiles = new BenchFiles(files.folder().resolve(options.preset().label()));
     this.page = new BenchmarksPage(checkout);
-    this.clients = options.preset() != Preset.QUICK && options.preset() != Preset.FAILOVER;
+    this.clients =
+        !Set.of(Preset.QUICK, Preset.FAILOVER, Preset.PARTIAL_FAILURES).contains(options.preset());
     this.file = options.preset().file();
     this.table = files.table(file);
   }
@@ -86,7 +94,7 @@ public final class BenchMain {
   /** Copies the preset's results to the committed ones, unless a row lacks runs. */
   private void publish() {
     Preset preset = options.preset();
-    List<Table> tables = preset.tables(table);
+    List<Table> tables = tables(table);
     files.writeTables(tables);
     if (preset != Preset.QUICK
         && preset.runs().entrySet().stream()
@@ -129,14 +137,22 @@ public final class BenchMain {
         }
       }
     }
-    files.writeTables(options.preset().tables(table));
+    files.writeTables(tables(table));
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
         "%n%s%nMethod: docs/benchmarks.md. Machine: %s; load average %s. Files: %s%n",
-        clients ? Table.forConsole(options.preset().tables(wanted)) : wanted.text(),
+        file.equals(BenchFiles.FAILOVER) ? wanted.text() : Table.forConsole(tables(wanted)),
         machine.text(),
         Machine.load(),
         files.folder());
+  }
+
+  private List<Table> tables(FaultTable runs) {
+    List<Table> tables = new ArrayList<>(options.preset().tables(runs));
+    if (options.preset() == Preset.PARTIAL_FAILURES) {
+      tables.add(PartialFailuresSection.idle(idleFiles.idle()));
+    }
+    return tables;
   }
 
   private Current current(MeasuredSystem system) {
@@ -176,6 +192,8 @@ public final class BenchMain {
               Footprint.imageBytes());
       files.write(figures);
       System.out.println(figures.text());
+    } else if (options.preset() == Preset.PARTIAL_FAILURES) {
+      measurePartial(system, installation, agenda, cluster);
     } else {
       measure(installation, agenda, system);
     }
@@ -201,6 +219,29 @@ public final class BenchMain {
               ? FaultRun.punctual(() -> printIfLate(key, measurement.take(key.scenario(), fault)))
               : measurement.take(key.scenario(), fault);
       add(new Turn(todo, i + 1), run, agenda);
+    }
+  }
+
+  /** The idle run goes with the first power loss. The nodes have had no fault until then. */
+  private void measurePartial(
+      MeasuredSystem system, Installation installation, Agenda agenda, KubeadmCluster cluster) {
+    for (Todo todo : agenda.of(system)) {
+      if (todo.key().equals(PartialFailuresSection.POWER_LOSS)) {
+        if (todo.have() == 0) {
+          var measurement =
+              new IdleMeasurement(cluster, Duration.ofSeconds(150), Duration.ofSeconds(60));
+          var idle = new IdleTable(measurement.take(IdleSection.BOTH_RESOURCES, 1, installation));
+          idleFiles.write(idle);
+          System.out.println(files.report(List.of(PartialFailuresSection.idle(idle))));
+        }
+        measure(todo, installation, agenda);
+      }
+    }
+    for (Turn turn : agenda.roundRobin(system)) {
+      Scenario scenario = turn.row().key().scenario();
+      if (scenario.partial().isPresent() && !timeIsUp()) {
+        add(turn, new PartialMeasurement(installation, cluster).take(scenario), agenda);
+      }
     }
   }
 

@@ -4,27 +4,21 @@ import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.IdleRow;
-import dev.mainstay.e2e.bench.result.IdleRow.Taken;
 import dev.mainstay.e2e.bench.result.IdleSection;
 import dev.mainstay.e2e.bench.result.IdleTable;
 import dev.mainstay.e2e.bench.result.Machine;
-import dev.mainstay.e2e.bench.result.Usage;
 import dev.mainstay.e2e.bench.system.Installation;
 import dev.mainstay.e2e.bench.system.MainstayInstallation;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
-import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Measures what Mainstay and its competitors use while nothing happens, and writes the result to
@@ -33,7 +27,6 @@ import java.util.stream.Stream;
 public final class IdleMain {
   private static final String NAME = "bench-idle";
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final Duration PROGRESS = Duration.ofMinutes(1);
 
   private final IdleOptions options;
   private final BenchFiles files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
@@ -99,44 +92,14 @@ public final class IdleMain {
   }
 
   private void measure(String provider, int run, Installation installation) {
-    List<LabNode> nodes = cluster.controlPlaneNodes();
-    pause(provider + " settles", options.settle());
-    LabNode holder = installation.holder();
-    List<List<Usage>> before = nodes.stream().map(this::usage).toList();
-    pause(provider + " is measured", options.measure());
-    List<List<Usage>> after = nodes.stream().map(this::usage).toList();
-    if (!holder.equals(installation.holder())) {
-      throw new LabException("the virtual IP left " + holder.name() + " during the measurement");
-    }
-    var taken =
-        new Taken(
-            LocalDate.now(ZoneOffset.UTC).toString(),
-            options.settle().toSeconds(),
-            options.measure().toSeconds(),
-            Machine.now());
     List<IdleRow> rows = measured.computeIfAbsent(provider, _ -> new ArrayList<>());
-    for (int i = 0; i < nodes.size(); i++) {
-      LabNode node = nodes.get(i);
-      String role = node.equals(holder) ? IdleRow.HOLDER : IdleRow.BACKUP;
-      rows.addAll(IdleRow.of(provider, run, node.name(), role, before.get(i), after.get(i), taken));
-    }
+    rows.addAll(
+        new IdleMeasurement(cluster, options.settle(), options.measure())
+            .take(provider, run, installation));
     table = table.with(provider, rows);
     files.write(table);
     System.out.printf(
         "%s; load average %s%n", IdleSection.summary(provider, table), Machine.load());
-  }
-
-  private List<Usage> usage(LabNode node) {
-    var reader = new NodeUsage(cluster, node);
-    return Stream.concat(reader.containers().stream(), Stream.of(reader.kubelet())).toList();
-  }
-
-  /** Waits without a request to the cluster, because a request would use CPU there. */
-  private static void pause(String what, Duration time) {
-    for (Duration left = time; left.isPositive(); left = left.minus(PROGRESS)) {
-      System.out.printf("%s, %d s to go%n", what, left.toSeconds());
-      Waiting.sleep(left.compareTo(PROGRESS) < 0 ? left : PROGRESS);
-    }
   }
 
   /** Creates a second endpoint, and waits until the same node holds both virtual IPs. */

@@ -7,6 +7,7 @@ import dev.mainstay.e2e.bench.result.FailoverSection;
 import dev.mainstay.e2e.bench.result.FaultTable;
 import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.MaintenanceSection;
+import dev.mainstay.e2e.bench.result.PartialFailuresSection;
 import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.result.Table;
@@ -31,7 +32,9 @@ public enum Preset {
   /** For {@code make bench-maintenance}: planned work with the same three systems. */
   MAINTENANCE,
   /** Real clients with the algorithm PreferLocal, the default one, and kube-vip. */
-  PREFER_LOCAL;
+  PREFER_LOCAL,
+  /** For {@code make bench-partial-failures}: one node half works, with Mainstay and kube-vip. */
+  PARTIAL_FAILURES;
 
   /** Returns the name of the file with the runs. */
   public String file() {
@@ -40,6 +43,7 @@ public enum Preset {
       case CLIENTS -> BenchFiles.CLIENTS;
       case MAINTENANCE -> BenchFiles.MAINTENANCE;
       case PREFER_LOCAL -> BenchFiles.PREFER_LOCAL;
+      case PARTIAL_FAILURES -> BenchFiles.PARTIAL_FAILURES;
     };
   }
 
@@ -53,12 +57,13 @@ public enum Preset {
               .toList();
       case MAINTENANCE -> List.of(MaintenanceSection.table(runs));
       case PREFER_LOCAL -> List.of(PreferLocalSection.table(runs));
+      case PARTIAL_FAILURES -> List.of(PartialFailuresSection.table(runs));
     };
   }
 
   String configuration(MeasuredSystem system) {
     return switch (this) {
-      case QUICK, FAILOVER, PREFER_LOCAL -> system.configuration();
+      case QUICK, FAILOVER, PREFER_LOCAL, PARTIAL_FAILURES -> system.configuration();
       case CLIENTS -> system.configurationForPods();
       case MAINTENANCE -> system.configurationForDrains();
     };
@@ -82,12 +87,14 @@ public enum Preset {
       case CLIENTS -> clients(key);
       case MAINTENANCE -> maintenance(key);
       case PREFER_LOCAL -> PreferLocalSection.ROWS.contains(key) ? PreferLocalSection.RUNS : 0;
+      case PARTIAL_FAILURES -> partialFailures(key);
     };
   }
 
   /** A profile only sets VRRP timers. If no address moves, measuring one profile is enough. */
   private static int failover(RowKey key) {
     if (key.scenario().onlyWithClients()
+        || key.scenario().partial().isPresent()
         || key.system().onlyWithClients()
         || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
@@ -118,6 +125,13 @@ public enum Preset {
     return 5;
   }
 
+  private static int partialFailures(RowKey key) {
+    if (key.scenario().partial().isPresent()) {
+      return key.system().competitor() ? 1 : 3;
+    }
+    return key.equals(PartialFailuresSection.POWER_LOSS) ? 3 : 0;
+  }
+
   private static int quick(Scenario scenario) {
     return switch (scenario) {
       case NODE_KILL -> 10;
@@ -125,6 +139,7 @@ public enum Preset {
       case SWITCHOVER, ROLLOUT -> 3;
       case UPGRADE, OTHER_NODE_KILL, ETCD_STOP -> 0;
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> 0;
+      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS -> 0;
     };
   }
 

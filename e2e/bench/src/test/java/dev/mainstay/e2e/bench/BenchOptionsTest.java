@@ -56,7 +56,7 @@ class BenchOptionsTest {
     // Then
     assertThat(RowKey.all())
         .filteredOn(key -> !runs.containsKey(key) && !key.scenario().onlyWithClients())
-        .filteredOn(key -> !key.system().onlyWithClients())
+        .filteredOn(key -> !key.system().onlyWithClients() && key.scenario().partial().isEmpty())
         .containsExactlyInAnyOrder(
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.API_SERVER_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.HAPROXY_KILL),
@@ -64,6 +64,15 @@ class BenchOptionsTest {
     assertThat(runs)
         .hasSize(25)
         .allSatisfy((key, n) -> assertThat(n).isEqualTo(key.system().competitor() ? 5 : 10));
+  }
+
+  @Test
+  void partialFailuresPresetHasEachFaultAndThePowerLoss() {
+    // When, Then
+    assertThat(shown(parse("--preset partial-failures", "mainstay-balanced,firewall", null)))
+        .isEqualTo(
+            "node-kill=3 deaf-holder=3 deaf-standby=3 firewall=3 lost-peers=3 small-mtu=3"
+                + " heavy-loss=3 kube-vip-default/firewall=1");
   }
 
   @Test
@@ -141,7 +150,7 @@ class BenchOptionsTest {
           OPTIONS                              | RUNS         | MESSAGE
           --runs                               |              | --runs needs a value
           --fast                               |              | Unknown option --fast
-          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients, maintenance, prefer-local.
+          --preset slow                        |              | --preset: there is no "slow". There are quick, failover, clients, maintenance, prefer-local, partial-failures.
           --minutes 0                          |              | --minutes: "0" is not a number
           --runs node-kill                     |              | --runs: "node-kill" is not ROW=N
           --runs node-kill=-1                  |              | --runs: "node-kill=-1" is not ROW=N

@@ -1,8 +1,11 @@
 package dev.mainstay.e2e.bench.fault;
 
+import dev.mainstay.e2e.lab.PartialFault;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The faults, in the order of measuring. */
 public enum Scenario {
@@ -31,7 +34,13 @@ public enum Scenario {
   /** All three nodes are drained at the same time. */
   THREE_DRAINS("three-drains", 5, 60),
   /** A node is drained while another one is dead. */
-  UNSAFE_DRAIN("unsafe-drain", 5, 100);
+  UNSAFE_DRAIN("unsafe-drain", 5, 100),
+  DEAF_HOLDER("deaf-holder", 2, 60),
+  DEAF_STANDBY("deaf-standby", 2, 60),
+  FIREWALL("firewall", 2, 60),
+  LOST_PEERS("lost-peers", 2, 60),
+  SMALL_MTU("small-mtu", 2, 60),
+  HEAVY_LOSS("heavy-loss", 2, 60);
 
   private final String label;
   private final int timeoutSeconds;
@@ -57,6 +66,13 @@ public enum Scenario {
     return timeoutSeconds == 1;
   }
 
+  /** Returns the fault with this scenario's name, if a node only half works in it. */
+  public Optional<PartialFault> partial() {
+    return Stream.of(PartialFault.values())
+        .filter(fault -> fault.name().equals(name()))
+        .findFirst();
+  }
+
   /** Whether it is in the table of real clients. */
   public boolean withClients() {
     return this == NODE_KILL || this == SWITCHOVER || this == OTHER_NODE_KILL || this == ETCD_STOP;
@@ -80,7 +96,7 @@ public enum Scenario {
     return movesAddress() || this == SWITCHOVER || this == UPGRADE;
   }
 
-  /** One second if the address moves, so that a lost SYN counts as a failure; else five. */
+  /** One second if the address moves, so that a lost SYN counts as a failure; else more. */
   public Duration timeout() {
     return Duration.ofSeconds(timeoutSeconds);
   }

@@ -26,6 +26,9 @@ public record BenchFiles(Path folder) {
   /** The table of the algorithm PreferLocal. */
   public static final String PREFER_LOCAL = "prefer-local.json";
 
+  /** The table of nodes that half work. */
+  public static final String PARTIAL_FAILURES = "partial-failures.json";
+
   /** The table of planned work. */
   public static final String MAINTENANCE = "maintenance.json";
 

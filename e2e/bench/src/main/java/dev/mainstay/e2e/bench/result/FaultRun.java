@@ -88,6 +88,33 @@ public record FaultRun(
         null);
   }
 
+  /**
+   * A run in which good and failed requests may alternate, so that one success ends nothing. Its
+   * outage lasts from the fault to the end of the last failed request.
+   */
+  public static FaultRun untilSteady(
+      Instant struck, OutageReport seen, boolean steady, Duration elapsed) {
+    long millis =
+        seen.failures().stream()
+            .mapToLong(
+                failed -> Duration.between(struck, failed.start()).plus(failed.took()).toMillis())
+            .reduce(0, Math::max);
+    return new FaultRun(
+        struck.toString(),
+        millis,
+        millis,
+        seen.requests(),
+        seen.failed(),
+        0,
+        null,
+        seen.maxLatenessMillis(),
+        steady,
+        1,
+        elapsed.toSeconds(),
+        null,
+        null);
+  }
+
   /** A run that is measured with writes over open connections, in place of the probe. */
   public static FaultRun ofWrites(
       Instant struck, Writes writes, boolean over, @Nullable Drains drains, Duration elapsed) {

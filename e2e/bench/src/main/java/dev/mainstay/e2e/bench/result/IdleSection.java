@@ -119,7 +119,7 @@ public final class IdleSection {
     return row -> row.container().equals(container);
   }
 
-  private static String percent(double value) {
+  static String percent(double value) {
     return number(value) + " %";
   }
 

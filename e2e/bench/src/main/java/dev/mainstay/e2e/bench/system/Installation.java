@@ -2,7 +2,9 @@ package dev.mainstay.e2e.bench.system;
 
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.PartialFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +40,14 @@ public interface Installation {
 
   /** The node that holds the address, as reported by the node's kernel or by the resource. */
   LabNode holder();
+
+  /** Returns the node for this fault. May move the address first. */
+  default LabNode victim(PartialFault fault, KubeadmCluster cluster) {
+    return fault == PartialFault.DEAF_STANDBY ? cluster.others(holder()).getFirst() : holder();
+  }
+
+  /** Makes the system trust a node again after the repair of a {@link PartialFault}. */
+  default void endDemotions() {}
 
   /** Address that clients use. */
   String address();

@@ -7,6 +7,7 @@ import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
+import dev.mainstay.e2e.PartialFailures;
 import dev.mainstay.e2e.bench.fault.EtcdStop;
 import dev.mainstay.e2e.bench.fault.Fault;
 import dev.mainstay.e2e.bench.fault.NodeKill;
@@ -20,6 +21,7 @@ import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.PartialFault;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KubeVip;
 import java.time.Duration;
@@ -160,6 +162,16 @@ public final class MainstayInstallation implements Installation {
   }
 
   @Override
+  public LabNode victim(PartialFault fault, KubeadmCluster cluster) {
+    return new PartialFailures(mainstay()).victim(fault);
+  }
+
+  @Override
+  public void endDemotions() {
+    new PartialFailures(mainstay()).endDemotions();
+  }
+
+  @Override
   public Optional<String> secondAddress() {
     return cluster.families() == Families.DUAL_STACK
         ? Optional.of(cluster.virtualIp(Family.IPV6, 0))
@@ -193,6 +205,7 @@ public final class MainstayInstallation implements Installation {
       case SWITCHOVER -> List.of(new Switchover(mainstay()));
       case ROLLOUT -> List.of(new RollOut(mainstay(), List.of(idleSeconds(600), idleSeconds(900))));
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
+      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS -> List.of();
       case UPGRADE -> {
         NextImage.tag(mainstay());
         yield List.of(

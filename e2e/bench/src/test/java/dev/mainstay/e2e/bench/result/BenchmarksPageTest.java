@@ -67,6 +67,8 @@ class BenchmarksPageTest {
     tables.addAll(IdleSection.tables(IdleTable.EMPTY));
     tables.addAll(ThroughputSection.tables(ThroughputSectionTest.THROUGHPUT));
     tables.add(Ipv6Section.table(FaultTable.EMPTY));
+    tables.add(PartialFailuresSection.table(FaultTable.EMPTY));
+    tables.add(PartialFailuresSection.idle(IdleTable.EMPTY));
     tables.add(MaintenanceSection.table(FaultTable.EMPTY));
     tables.add(ServicesSection.table(List.of()));
     tables.add(BackupSection.table(List.of(), HERE.machine()));

@@ -1,0 +1,74 @@
+package dev.mainstay.e2e.bench.result;
+
+import dev.mainstay.e2e.bench.fault.Scenario;
+import dev.mainstay.e2e.bench.system.MeasuredSystem;
+import dev.mainstay.e2e.clients.Gap;
+import dev.mainstay.e2e.lab.PartialFault;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Makes the tables of nodes that half work. Pure. */
+public final class PartialFailuresSection {
+  /** Shows that an ordinary failover has not become slower. */
+  public static final RowKey POWER_LOSS =
+      new RowKey(MeasuredSystem.MAINSTAY_BALANCED, Scenario.NODE_KILL);
+
+  private static final String MISSING = "not measured";
+
+  private PartialFailuresSection() {}
+
+  public static Table table(FaultTable runs) {
+    Table table =
+        Table.of(
+            "partial-failures",
+            "fault | Mainstay, median | Mainstay, each run | kube-vip's manifest");
+    for (Scenario scenario : Scenario.values()) {
+      if (scenario.partial().isPresent() || scenario == POWER_LOSS.scenario()) {
+        List<Gap> own = gaps(runs, new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario));
+        table =
+            table.withRow(
+                scenario.partial().map(PartialFault::text).orElse("the holder loses its power"),
+                own.isEmpty() ? MISSING : text(Percentile.among(own, 50)),
+                each(own),
+                each(gaps(runs, new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, scenario))));
+      }
+    }
+    return runs.rows().isEmpty()
+        ? table
+        : table.measuredWith("bench-partial-failures", runs.machines());
+  }
+
+  public static Table idle(IdleTable idle) {
+    Table table =
+        Table.of("partial-failures-idle", "node with the virtual IP | standby | busiest node");
+    return idle.rows().isEmpty()
+        ? table.withRow(MISSING, MISSING, MISSING)
+        : table.withRow(
+            IdleSection.percent(idle.cpu(IdleRow.HOLDER, IdleRow::own)),
+            IdleSection.percent(idle.cpu(IdleRow.BACKUP, IdleRow::own)),
+            IdleSection.percent(idle.highestCpu()));
+  }
+
+  private static List<Gap> gaps(FaultTable runs, RowKey key) {
+    return runs.row(key).stream()
+        .flatMap(row -> row.samples().stream())
+        .map(run -> new Gap(run.outageMs(), run.over()))
+        .toList();
+  }
+
+  private static String each(List<Gap> gaps) {
+    return gaps.isEmpty()
+        ? MISSING
+        : gaps.stream().map(PartialFailuresSection::text).collect(Collectors.joining(", "));
+  }
+
+  private static String text(Gap gap) {
+    if (!gap.over()) {
+      return "no recovery";
+    }
+    return gap.millis() < 1000
+        ? gap.text()
+        : String.format(Locale.ROOT, "%.1f s", gap.millis() / 1000.0);
+  }
+}
