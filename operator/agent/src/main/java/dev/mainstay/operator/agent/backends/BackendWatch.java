@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * Watches the API servers while this node has a virtual IP. Other nodes have no clients. Safe for
- * concurrent use.
+ * Watches the API servers while this node's load balancers have clients: on a holder, and on every
+ * node with kube-vip, which asks for its Lease through them. Safe for concurrent use.
  */
 public final class BackendWatch {
   /** A dead node is noticed within this time, and known for certain 1.3 s later. */
@@ -78,12 +78,13 @@ public final class BackendWatch {
   /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
   public boolean step() {
     Set<IpAddress> now = held.get();
-    List<Backend> all = now.isEmpty() ? List.of() : states.all();
+    boolean hasClients = !now.isEmpty() || !machine.files().active().isKeepalived();
+    List<Backend> all = hasClients ? states.all() : List.of();
     watched.keySet().retainAll(all);
     boolean gained = !addresses.containsAll(now);
     all.forEach(backend -> watched.computeIfAbsent(backend, Watched::new).probe(gained));
     addresses = now;
-    return !now.isEmpty();
+    return hasClients;
   }
 
   /**

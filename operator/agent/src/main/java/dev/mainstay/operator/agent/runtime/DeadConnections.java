@@ -80,6 +80,7 @@ final class DeadConnections {
     if (!active.equals(config)) {
       config = active;
       wakeUpWork.tell();
+      backendWork.tell();
     }
     wakeUp.fetch(round.digests(), threads);
     return drains

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
 import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
+import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.FakeNode;
@@ -34,6 +35,7 @@ class BackendWatchTest {
   private final FakeNode node = new FakeNode();
   private final List<String> commands = new ArrayList<>();
   private final List<Integer> probedPorts = new ArrayList<>();
+  @TempDir private Path folder;
   private HeldAddresses held;
   private BackendWatch watch;
   private StoppedMemberWatch members;
@@ -47,7 +49,7 @@ class BackendWatchTest {
   private LongFunction<List<String>> down = millis -> List.of();
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
+  void start() throws IOException {
     Machine machine = node.machine(folder);
     keepalived().activate(folder);
     held = new HeldAddresses(machine);
@@ -154,6 +156,20 @@ class BackendWatchTest {
     run(20_000);
 
     assertThat(probedPorts).isEmpty();
+    assertThat(watch.step()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, up cp-2", "99000, end cp-2"})
+  void standbyNodeOfKubeVipTellsPacketLossFromADeadNode(int silentUntil, String verdict)
+      throws IOException {
+    kubeVip("192.0.2.100", "eth0").activate(folder);
+    cp2 = (port, millis) -> silentIf(millis >= 2000 && millis <= silentUntil);
+
+    run(4000);
+
+    assertThat(commands).containsExactly("down cp-2", verdict);
+    assertThat(watch.step()).isTrue();
   }
 
   @ParameterizedTest(name = "{0}: ended {3}")
