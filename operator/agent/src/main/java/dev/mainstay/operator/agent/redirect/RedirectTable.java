@@ -58,8 +58,13 @@ public record RedirectTable(PortSlot slot, Family family) {
     return joined(ip(), word(" daddr . "), ip(), word(" saddr . tcp sport"));
   }
 
-  private ConfigWord remember() {
-    return joined(word("update @flows { "), flow(), word(" }"));
+  /** The same, as a packet of HAProxy shows it. */
+  private ConfigWord replyFlow() {
+    return joined(ip(), word(" saddr . "), ip(), word(" daddr . tcp dport"));
+  }
+
+  private static ConfigWord remember(ConfigWord flow) {
+    return joined(word("update @flows { "), flow, word(" }"));
   }
 
   /**
@@ -88,7 +93,7 @@ public record RedirectTable(PortSlot slot, Family family) {
                     word("tcp dport $client_port"),
                     flow(),
                     word("@flows"),
-                    remember(),
+                    remember(flow()),
                     word("tcp dport set $haproxy_port"));
                 if (family == Family.IPV4) {
                   pathMtu(file, clientPort);
@@ -102,10 +107,9 @@ public record RedirectTable(PortSlot slot, Family family) {
                 file.line(word("type filter hook output priority -350; policy accept;"));
                 file.line(
                     word("tcp sport $haproxy_port"),
-                    ip(),
-                    word("saddr ."),
-                    ip(),
-                    word("daddr . tcp dport @flows"),
+                    replyFlow(),
+                    word("@flows"),
+                    remember(replyFlow()),
                     word("tcp sport set $client_port"));
               },
               word("chain reply"));
@@ -125,7 +129,8 @@ public record RedirectTable(PortSlot slot, Family family) {
         },
         word("set redirected"));
     // A connection mark would need no set, but pod networks use its bits, and a reply changes
-    // before it is tracked. HAProxy ends a connection whose client is silent for a minute.
+    // before it is tracked. The kernel probes a client that reads nothing only every two minutes.
+    // Its probes refresh the entry too, or one lost answer would end the connection.
     file.block(
         () -> {
           file.line(word("type"), address, word("."), address, word(". inet_service"));
@@ -161,7 +166,7 @@ public record RedirectTable(PortSlot slot, Family family) {
           file.line(
               word("tcp dport set $haproxy_port"),
               findsSockets ? word("socket transparent 0") : word(""),
-              remember(),
+              remember(flow()),
               word("accept"));
           file.line(word("tcp dport set $client_port"));
         },

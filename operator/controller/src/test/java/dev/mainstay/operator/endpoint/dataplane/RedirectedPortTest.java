@@ -222,6 +222,28 @@ class RedirectedPortTest extends ImageTestBase {
         .containsExactly("client 192.0.2.100 balancer", "client 192.0.2.100 balancer");
   }
 
+  /** A client that reads nothing only answers probes, and its answer can be lost. */
+  @Test
+  void packetsOfTheLoadBalancerKeepAConnectionRedirected() throws IOException {
+    assertThat(
+            run(
+                """
+                healthy
+                agent
+                ip netns exec client nft 'table ip loss { chain in {
+                  type filter hook input priority 0; tcp flags & syn == 0 drop
+                }; chain out { type filter hook output priority 0; }; }'
+                ip netns exec client bash -c 'exec 3<>/dev/tcp/192.0.2.100/6443
+                  printf "GET / HTTP/1.0\r\n\r\n" >&3; nft add rule ip loss out drop'
+                flows() { ip netns exec node nft list set ip mainstay_0 flows; }
+                flow=$(flows | grep -oP '192.0.2.100 . 192.0.2.50 . \\d+')
+                ip netns exec node nft "delete element ip mainstay_0 flows { $flow }
+                  add element ip mainstay_0 flows { $flow timeout 3m expires 1m }" && echo aged
+                await 'flows | grep -c "expires [23]m"' 1
+                """))
+        .containsExactly("aged");
+  }
+
   private List<String> run(String script) throws IOException {
     return DataPlaneImage.nodes(directory, "one-node", ". /check/redirect.sh\n" + script);
   }
