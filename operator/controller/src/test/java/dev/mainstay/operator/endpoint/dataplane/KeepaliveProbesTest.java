@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Applies Linux's rule to HAProxy's timers: the keepalive timer ends a quiet connection if a probe
- * is unanswered and the user timeout is over.
+ * Applies Linux's rule to HAProxy's timers: the keepalive timer ends a quiet connection if all its
+ * probes are unanswered.
  */
 class KeepaliveProbesTest {
   /** Of 100 packets, three are lost in each direction. */
@@ -23,22 +23,25 @@ class KeepaliveProbesTest {
       useHeadersInDisplayName = true,
       textBlock =
           """
-          SECTION,            OPTION,   DEAD_PEER_MILLIS, SHARE
-          frontend api,       clitcpka, 40000,            1e-6
-          backend apiservers, srvtcpka, 5000,             1e-3
+          SECTION,             OPTION,   DEAD_PEER_MILLIS, SHARE
+          frontend api,        clitcpka, 40000,            1e-6
+          backend apiservers,  srvtcpka, 5000,             1e-3
+          backend last-resort, srvtcpka, 5000,             1e-3
           """)
   void timersTellPacketLossFromADeadPeer(
       String section, String option, int deadPeerMillis, double share) throws IOException {
     // Given
     String config = Files.readString(Path.of("../golden/haproxy/three-nodes/haproxy.cfg"));
-    String text = config.substring(config.indexOf("\n" + section + "\n"));
+    int start = config.indexOf("\n" + section + "\n");
+    String text = config.substring(start, config.indexOf("\n\n", start));
     int idle = millis(text, option + "-idle");
     int interval = millis(text, option + "-intvl");
 
     // When
-    int probes = Math.max(1, Math.ceilDiv(millis(text, "tcp-ut") - idle, interval));
+    int probes = Integer.parseInt(find(text, option + "-cnt (\\d+)").group(1));
 
     // Then
+    assertThat(text).contains("option " + option).doesNotContainPattern("tcp-ut [1-9]");
     assertThat(Math.pow(UNANSWERED, probes) * 60_000 / idle)
         .as("share of quiet connections that end in a minute")
         .isLessThan(share);
@@ -46,8 +49,11 @@ class KeepaliveProbesTest {
   }
 
   private static int millis(String text, String keyword) {
-    MatchResult time =
-        Pattern.compile(keyword + " (\\d+)(m?s)").matcher(text).results().findFirst().orElseThrow();
+    MatchResult time = find(text, keyword + " (\\d+)(m?s)");
     return Integer.parseInt(time.group(1)) * (time.group(2).equals("s") ? 1000 : 1);
+  }
+
+  private static MatchResult find(String text, String pattern) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow();
   }
 }

@@ -109,7 +109,7 @@ class LiveHaproxyTest extends ImageTestBase {
 
   /** As a client with an open connection sees it when the node of its API server dies. */
   @Test
-  void connectionToServerThatVanishedEndsSoon() throws IOException {
+  void quietConnectionToServerThatVanishedEndsSoon() throws IOException {
     // When
     String output =
         run(
@@ -126,13 +126,12 @@ class LiveHaproxyTest extends ImageTestBase {
             sleep 1
             nft -f - <<<'table ip cut { chain out { type filter hook output priority 0;
               ip daddr 192.0.2.11 tcp dport 6443 drop; }; }'
-            printf 'lost' >&3
             SECONDS=0
             timeout 30 cat <&3
             echo "ended after $SECONDS s"
             """);
 
-    // Then: the kernel looks at the time only when it sends again, with longer and longer pauses
+    // Then
     assertThat(output).containsPattern("ended after \\d s");
   }
 

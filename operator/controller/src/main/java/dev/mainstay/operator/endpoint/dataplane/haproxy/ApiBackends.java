@@ -14,14 +14,11 @@ import dev.mainstay.operator.protocol.config.ConfigWriter;
 /** The sections of haproxy.cfg that lead clients to the API servers. */
 record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
   /**
-   * The kernel ends a connection when the server has been silent for this long. Otherwise a kubelet
-   * whose API server's node has died would hang for 45 seconds.
-   *
-   * <p>Linux then ignores the count of keepalive probes (tcp_keepalive_timer), so only those that
-   * fit into this time are sent: four. HAProxy 3.0 accepts the option in {@code default-server},
-   * and ignores it there.
+   * Linux applies a user timeout also to a living peer that reads nothing, so it would cut a pipe
+   * through {@code kubectl exec}. This is the default, but {@code RunningConfig} finds a port only
+   * if an option follows it, also in the earlier release that runs after a rollback.
    */
-  private static final ConfigWord USER_TIMEOUT = word("tcp-ut 5s");
+  static final ConfigWord NO_USER_TIMEOUT = word("tcp-ut 0");
 
   void write() {
     boolean prefersLocal = plan.spec().loadBalancer().algorithm() == Algorithm.PreferLocal;
@@ -34,11 +31,9 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
           }
           file.line(word("retries 3"));
           file.line(word("option redispatch 1"));
-          file.line(word("option srvtcpka"));
-          file.line(word("srvtcpka-idle 1s"));
-          file.line(word("srvtcpka-intvl 1s"));
+          keepalive();
           checks.apiServers();
-          plan.backends().forEach(backend -> server(backend, USER_TIMEOUT));
+          plan.backends().forEach(backend -> server(backend, NO_USER_TIMEOUT));
         },
         word("backend apiservers"));
     file.section(
@@ -46,12 +41,24 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
           file.line(word("balance roundrobin"));
           file.line(word("retries 3"));
           file.line(word("option redispatch 1"));
-          plan.backends().forEach(backend -> server(backend, USER_TIMEOUT));
+          keepalive();
+          plan.backends().forEach(backend -> server(backend, NO_USER_TIMEOUT));
         },
         word("backend last-resort"));
     if (prefersLocal) {
       file.section(this::localServer, word("backend local"));
     }
+  }
+
+  /**
+   * Ends a quiet connection to a dead node after five seconds, also without the agent. Linux sends
+   * no probes while data is pending.
+   */
+  private void keepalive() {
+    file.line(word("option srvtcpka"));
+    file.line(word("srvtcpka-idle 1s"));
+    file.line(word("srvtcpka-intvl 1s"));
+    file.line(word("srvtcpka-cnt 4"));
   }
 
   /**

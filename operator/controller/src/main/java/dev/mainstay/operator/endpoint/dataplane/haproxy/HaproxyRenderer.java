@@ -129,8 +129,9 @@ public final class HaproxyRenderer {
           file.line(word("timeout client 1m"));
           file.line(word("timeout server 1m"));
           file.line(word("timeout tunnel"), seconds(balancing.timeouts().idleSeconds()));
+          // No "server-fin": it ends with a reset, so a paused reader would lose the end of an
+          // upload. An API server closes by itself when it has read everything.
           file.line(word("timeout client-fin"), seconds(balancing.timeouts().closeSeconds()));
-          file.line(word("timeout server-fin"), seconds(balancing.timeouts().closeSeconds()));
           file.line(word("timeout http-request 2s"));
         },
         word("defaults"));
@@ -139,7 +140,7 @@ public final class HaproxyRenderer {
   private void api() {
     file.section(
         () -> {
-          listeners.bind(ClientPort.of(plan).listeningPort(slot), word("tcp-ut 30s"));
+          listeners.bind(ClientPort.of(plan).listeningPort(slot), ApiBackends.NO_USER_TIMEOUT);
           // Both load balancers listen on the port above; this socket reaches this process only.
           file.line(word("bind"), OWN_SOCKET);
           file.line(
@@ -148,9 +149,9 @@ public final class HaproxyRenderer {
                   whole(balancing.maxConnections()),
                   word("}\"")));
           file.line(word("option clitcpka"));
-          // Linux ignores a count of probes beside tcp-ut. Eight fit into that time.
           file.line(word("clitcpka-idle 15s"));
           file.line(word("clitcpka-intvl 2s"));
+          file.line(word("clitcpka-cnt 8"));
           // If no API server is ready, clients get the errors of the API servers themselves.
           file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
           file.line(word("default_backend apiservers"));

@@ -73,7 +73,7 @@ record HealthChecks(ConfigWriter file, HealthCheck check) {
     // two failed connects mark it down. We do not use "on-marked-down shutdown-sessions": it
     // also ends connections that HAProxy would still redispatch (21 of 900 requests failed at
     // 100 per second, 0 to 1 without it). The node agent ends the connections to a server
-    // that cannot serve. Without the agent, tcp-ut and keepalive end those to a dead node.
+    // that cannot serve. Without the agent, keepalive ends the quiet ones to a dead node.
     file.line(
         word("default-server check check-ssl"),
         VERIFIED,
