@@ -64,8 +64,13 @@ spec:
               failover:
                 default:
                   profile: Balanced
+                  detectPartialFailures: true
                 description: How fast another node takes an address.
                 properties:
+                  detectPartialFailures:
+                    default: true
+                    description: "Whether a node leaves its addresses to the others while it receives no packet from them, although they are on the network."
+                    type: boolean
                   profile:
                     default: Balanced
                     description: "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead node is replaced after three to four of them."

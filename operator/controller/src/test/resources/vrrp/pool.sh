@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The pod of a pool on cp-1, with the file pool.conf. Sourced after nodes.sh.
 export MAINSTAY_POOL_SLOT=0
+POD=cp-1 # the node on which the next pod starts
 rm /run/cp-1/keepalived.conf
 mkdir -p /etc/mainstay/pool
 cp /check/pool.conf /etc/mainstay/pool/
@@ -11,12 +12,12 @@ pool_pod() {
 }
 
 pool_agent() {
-  JDK_JAVA_OPTIONS=@/app/agent.options on cp-1 /opt/java/bin/java \
-    dev.mainstay.operator.agent.pool.runtime.PoolAgentMain >/run/cp-1/agent.log 2>&1 &
+  JDK_JAVA_OPTIONS=@/app/agent.options on "$POD" /opt/java/bin/java \
+    dev.mainstay.operator.agent.pool.runtime.PoolAgentMain >"/run/$POD/agent.log" 2>&1 &
 }
 
 pool_keepalived() {
-  on cp-1 pool-entrypoint.sh >/run/cp-1/keepalived.log 2>&1 &
+  on "$POD" pool-entrypoint.sh >"/run/$POD/keepalived.log" 2>&1 &
 }
 
 # held: the pool's addresses that the kernel has

@@ -114,9 +114,19 @@ public record AddressPoolSpec(
           @JsonPropertyDescription(
               "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead"
                   + " node is replaced after three to four of them.")
-          Profile profile) {
+          Profile profile,
+      @Default("true")
+          @JsonPropertyDescription(
+              "Whether a node leaves its addresses to the others while it receives no packet from them, although they are on the network.")
+          Boolean detectPartialFailures) {
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
+      detectPartialFailures = detectPartialFailures == null || detectPartialFailures;
+    }
+
+    /** With the detection of partial failures. */
+    public Failover(Profile profile) {
+      this(profile, true);
     }
   }
 

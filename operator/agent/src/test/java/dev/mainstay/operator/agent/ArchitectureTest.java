@@ -33,7 +33,7 @@ class ArchitectureTest {
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
           AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily
-          Assessment Comparison ConfigVersions FaultTexts Handover HoldTimer\
+          Assessment Comparison ConfigVersions FaultTexts Handover Hearing HoldTimer\
           """
               .split("\\s"));
 

@@ -115,6 +115,8 @@ record PoolReporter(
       }
       PoolStatusFactory.newlyStalled(state.pool(), status)
           .ifPresent(p -> events.warning(resource, p.reason(), p.message()));
+      PoolStatusFactory.newPartialFailures(state.pool(), status)
+          .forEach(text -> events.warning(resource, PoolReason.PARTIAL_FAILURE, text));
       state.moves().forEach((address, text) -> moved(state, address, text, served));
     }
     return resource(state.pool()).map(newest -> resources.protect(newest, inUse)).orElse(true);

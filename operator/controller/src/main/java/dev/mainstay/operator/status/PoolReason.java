@@ -43,6 +43,7 @@ public enum PoolReason implements Reason {
   NO_READY_POD("NoReadyPod"),
   // Only Events.
   NODE_REPLACED("NodeReplaced"),
+  PARTIAL_FAILURE("PartialFailure"),
   FAILOVER("Failover");
 
   private final String text;

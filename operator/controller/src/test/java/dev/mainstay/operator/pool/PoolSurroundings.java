@@ -44,6 +44,9 @@ public final class PoolSurroundings {
   /** Nodes whose agents do not answer. */
   public final Set<String> silent = new HashSet<>();
 
+  /** Nodes that the other agents see on the network, but cannot connect to. */
+  public final List<String> unreachable = new ArrayList<>();
+
   /** By node, what it does for each address. Otherwise the first speaker holds them all. */
   public final Map<String, State> states = new HashMap<>();
 
@@ -161,6 +164,7 @@ public final class PoolSurroundings {
         "",
         ipvsFound,
         List.of(new PoolReport.Nic("eth0", own, unstable)),
-        addresses);
+        addresses,
+        unreachable);
   }
 }

@@ -54,6 +54,15 @@ record Comparison(
     };
   }
 
+  /** Whether a peer that is no worse than this node holds the address, or would take it. */
+  boolean isDispensable() {
+    return candidates()
+        .anyMatch(
+            peer ->
+                peer.role() != Role.PASSIVE
+                    && !Impairment.isBetter(impairments, peer.impairments()));
+  }
+
   /** The best rank among the peers that hold the address. */
   Optional<Integer> otherHolder() {
     return assignment.peers().stream()

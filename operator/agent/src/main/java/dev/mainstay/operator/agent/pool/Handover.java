@@ -14,8 +14,13 @@ final class Handover {
   private static final int NEW_HOLDER_MILLIS = 3000;
 
   /** Three advertisements and the skew, and as much again. */
-  private static final int TAKEOVER_INTERVALS = 8;
+  static final int TAKEOVER_INTERVALS = 8;
 
+  /** The reports also end if this node is deaf again, which takes that long to show. */
+  private static final int RELAPSE_MILLIS = 3000;
+
+  private final HoldTimer unanswered = new HoldTimer();
+  private boolean recovering;
   private final HoldTimer worse = new HoldTimer();
   private final HoldTimer split = new HoldTimer();
   private final HoldTimer failing = new HoldTimer();
@@ -51,8 +56,16 @@ final class Handover {
     return outranked || millis < pausedUntil || seen.mayMissReadyPod();
   }
 
+  /** Returns whether the instance has to be passive because of deafness. Call it in each round. */
+  boolean withdraws(Hearing.Phase phase, Comparison seen, boolean enabled, long millis) {
+    recovering = phase == Hearing.Phase.RECOVERING && !enabled;
+    boolean unknown = recovering && seen.candidates().findAny().isEmpty();
+    boolean alone = unanswered.lasts(unknown, RELAPSE_MILLIS, millis);
+    return phase == Hearing.Phase.DEAF || (unknown ? !alone : recovering && seen.isDispensable());
+  }
+
   /** Whether the next decision needs new reports of the peers. */
   boolean needsReports() {
-    return watchful;
+    return watchful || recovering;
   }
 }

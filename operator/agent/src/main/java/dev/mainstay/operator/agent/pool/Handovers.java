@@ -52,7 +52,8 @@ final class Handovers {
       State fitness,
       boolean enabled,
       boolean holds,
-      boolean oldFilter) {}
+      boolean oldFilter,
+      Hearing.Phase hearing) {}
 
   Handovers(ProxyHealth proxy, ConfigVersions versions, PeerWatch peers) {
     this.proxy = proxy;
@@ -94,9 +95,10 @@ final class Handovers {
             .allMatch(peer -> peer.impairments().contains(Impairment.PROXY_SILENT))) {
       faults.remove(Impairment.PROXY_SILENT);
     }
+    boolean withdraws = entry.handover().withdraws(facts.hearing(), seen, facts.enabled(), millis);
     return new Assessment(
         facts.fitness() == State.BACKUP || own.contains(Impairment.NO_READY_POD),
-        entry.handover().givesWay(seen, facts.enabled(), facts.holds(), millis),
+        entry.handover().givesWay(seen, facts.enabled(), facts.holds(), millis) || withdraws,
         !seen.failsWithoutReports(),
         own,
         faults,

@@ -35,6 +35,7 @@ final class PoolAgent {
   private final List<PortFilter> filters;
   private final Strays strays;
   private final Handovers handovers;
+  private final HearingChecks hearing;
   private final AdvertisementCheck advertisements;
   private final FaultTexts faults = new FaultTexts();
   private final PoolKeepalived keepalived;
@@ -59,12 +60,14 @@ final class PoolAgent {
       Arp arp,
       ProxyWatch proxy,
       Handovers handovers,
+      HearingChecks hearing,
       Consumer<List<Link>> sources)
       throws IOException {
     this.host = host;
     this.ipvsInterface = root.resolve("sys/class/net").resolve(Interfaces.IPVS).toFile();
     this.proxy = proxy;
     this.handovers = handovers;
+    this.hearing = hearing;
     this.advertisements = new AdvertisementCheck(host);
     this.sources = sources;
     this.tracks = new TrackFiles(host);
@@ -116,6 +119,7 @@ final class PoolAgent {
     strays.remove(held, assignments, links);
     arp.collect();
     advertisements.collect();
+    hearing.next(assignments, links);
     boolean ipvs = ipvsInterface.exists();
     Map<IpAddress, Assessment> assessments = assess(assignments);
     List<Eligibility> all =
@@ -144,7 +148,8 @@ final class PoolAgent {
         problem(),
         ipvs,
         Interfaces.own(links, held),
-        reports.forOperator(faults));
+        reports.forOperator(faults),
+        hearing.unreachable());
   }
 
   private Map<IpAddress, Assessment> assess(List<AssignedAddress> assignments) {
@@ -167,7 +172,8 @@ final class PoolAgent {
         Fitness.of(assignment, enabled, proxy.results(), now),
         enabled,
         enabled && held.contains(address),
-        filters.stream().anyMatch(filter -> filter.isOutdated(address)));
+        filters.stream().anyMatch(filter -> filter.isOutdated(address)),
+        hearing.phase(assignment));
   }
 
   private Eligibility eligibility(
@@ -192,6 +198,7 @@ final class PoolAgent {
     arp.ask(
         all.stream()
             .filter(Eligibility::needsArpCheck)
+            .filter(one -> hearing.phase(one.assignment()) != Hearing.Phase.DEAF)
             .sorted(Comparator.comparingInt(Eligibility::urgency))
             .map(Eligibility::assignment)
             .toList(),
@@ -222,6 +229,7 @@ final class PoolAgent {
     String problem =
         Stream.concat(
                 Stream.of(
+                    hearing.problem(),
                     loader.problem(),
                     keepalived.problem(),
                     arp.problem(),
@@ -245,6 +253,7 @@ final class PoolAgent {
     }
     tracks.enableOnly(Set.of());
     advertisements.close();
+    hearing.close();
     filters.forEach(filter -> filter.ensure(Map.of()));
     return true;
   }

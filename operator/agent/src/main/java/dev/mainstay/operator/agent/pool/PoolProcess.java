@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.agent.backends.LocalNetwork;
 import dev.mainstay.operator.agent.kernel.LinuxArp;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.LocalNode;
@@ -101,6 +102,7 @@ public final class PoolProcess {
             new LinuxArp(),
             proxy,
             new Handovers(health, versions, peers),
+            new HearingChecks(host, new LocalNetwork(), new LinuxArp()),
             sources::observe);
   }
 

@@ -4,6 +4,7 @@ import static dev.mainstay.operator.agent.pool.PoolNode.ADDRESS;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
+import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
@@ -56,6 +57,7 @@ final class PoolNetwork {
   Use use = PoolNode.use();
   boolean operatorRuns = true;
   boolean portOpen = true;
+  boolean detectsPartialFailures = true;
   int requests;
 
   private final Map<String, PoolNode> nodes = new TreeMap<>();
@@ -70,7 +72,7 @@ final class PoolNetwork {
       one.node.add(seat.source() + "/24", "eth0");
       one.node.chains.addAll(RULES);
       one.proxyAnswers.put(10256, HEALTHY);
-      one.peers = (_, to) -> page(to);
+      one.peers = (_, to) -> one.wire.deaf ? Optional.empty() : page(to);
       seats.add(seat);
       nodes.put(name, one);
     }
@@ -113,6 +115,9 @@ final class PoolNetwork {
     one.node.sleep(STEP_MILLIS);
     one.node.neighbours.put(ADDRESS, holders.stream().filter(n -> !n.equals(one.name)).toList());
     one.node.outputs.put("nft list", deaf.contains(one.name) ? "packets 0" : "packets 1");
+    if (one.wire.deaf) {
+      one.node.outputs.put("nft list", one.wire.listing());
+    }
     if (second || one.woken || one.agent.hurries()) {
       reports.put(one.name, one.round());
       enabled.put(one.name, one.isReleased());
@@ -129,6 +134,7 @@ final class PoolNetwork {
     boolean held = holders.contains(one.name);
     boolean yields =
         !deaf.contains(one.name)
+            && !one.wire.deaf
             && holders.stream().anyMatch(other -> !held || other.compareTo(one.name) < 0);
     boolean holds = enabled.getOrDefault(one.name, false) && !yields;
     if (holds != held) {
@@ -158,8 +164,14 @@ final class PoolNetwork {
             List.copyOf(networkUnavailable),
             Map.of(ADDRESS, List.copyOf(serving)));
     return new PoolConfig(
-            new PoolSlot(0), 100, NAMES, List.of(new Instance(ADDRESS, 60, seats)), List.of(use))
-        .with(states)
+            new PoolSlot(0),
+            100,
+            NAMES,
+            List.of(new Instance(ADDRESS, 60, seats)),
+            List.of(use),
+            states,
+            AddressSet.EMPTY,
+            detectsPartialFailures)
         .text();
   }
 }

@@ -36,6 +36,7 @@ final class PoolNode implements Arp {
   static final Instance INSTANCE = new Instance(ADDRESS, 60, SEATS);
 
   final FakeNode node = new FakeNode();
+  final FakeWire wire = new FakeWire(this);
 
   /** kube-proxy's answers by port. */
   final Map<Integer, Answer> proxyAnswers = new HashMap<>();
@@ -89,7 +90,15 @@ final class PoolNode implements Arp {
     health = new ProxyHealth(host, root, this::askProxy);
     var watch =
         new PeerWatch((from, to) -> peers.fetch(from, to), Runnable::run, () -> woken = true);
-    agent = new PoolAgent(host, root, this, proxy, new Handovers(health, versions, watch), _ -> {});
+    agent =
+        new PoolAgent(
+            host,
+            root,
+            this,
+            proxy,
+            new Handovers(health, versions, watch),
+            new HearingChecks(host, wire, wire),
+            _ -> {});
   }
 
   private Optional<Answer> askProxy(InetSocketAddress to, String path) {

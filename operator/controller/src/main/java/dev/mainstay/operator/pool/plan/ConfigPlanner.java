@@ -65,7 +65,14 @@ public final class ConfigPlanner {
             .collect(Collectors.toSet());
     List<String> speakers = membership.speakers().stream().filter(seated::contains).toList();
     return new PoolConfig(
-        slot, interval, speakers, instances, uses, NodeStates.NONE, capacity.claimed());
+        slot,
+        interval,
+        speakers,
+        instances,
+        uses,
+        NodeStates.NONE,
+        capacity.claimed(),
+        capacity.pool().spec().failover().detectPartialFailures());
   }
 
   /**

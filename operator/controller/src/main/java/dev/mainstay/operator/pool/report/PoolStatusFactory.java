@@ -96,6 +96,25 @@ public final class PoolStatusFactory {
                     .map(reason -> new Problem(reason, now.message())));
   }
 
+  /** The text of an Event for each node that had no partial failure in the last status. */
+  public static List<String> newPartialFailures(Pool pool, AddressPoolStatus status) {
+    List<String> before =
+        pool.status().stream()
+            .flatMap(PoolStatusFactory::partlyFailed)
+            .map(SpeakerStatus::name)
+            .toList();
+    return partlyFailed(status)
+        .filter(node -> !before.contains(node.name()))
+        .map(node -> "Node %s: %s".formatted(node.name(), node.problem()))
+        .toList();
+  }
+
+  private static Stream<SpeakerStatus> partlyFailed(AddressPoolStatus status) {
+    return Stream.ofNullable(status.nodes())
+        .flatMap(List::stream)
+        .filter(node -> String.valueOf(node.problem()).startsWith(PoolReport.PARTIAL_FAILURE));
+  }
+
   private static Optional<Condition> stalled(AddressPoolStatus status) {
     return Stream.ofNullable(status.conditions())
         .flatMap(List::stream)
@@ -127,14 +146,20 @@ public final class PoolStatusFactory {
     PoolNodes nodes = state.capacity().nodes();
     Optional<PoolReport> report = nodes.report(node);
     if (report.isEmpty()) {
-      return Optional.of(
-          node.ready()
-              ? "its agent does not report. If this lasts, open port %s to the node, or look at its pod:"
-                      .formatted(
-                          nodes.slot().map(slot -> "" + slot.statusPort()).orElse("of the pool"))
-                  + " kubectl -n %s describe daemonset,pod -l %s=%s"
-                      .formatted(namespace, Labels.POOL, state.pool().name())
-              : "it is not Ready. Repair it, or delete its Node if it is gone for good.");
+      return seenByPeers(nodes, node)
+          .or(
+              () ->
+                  Optional.of(
+                      node.ready()
+                          ? "its agent does not report. If this lasts, open port %s to the node, or look at its pod:"
+                                  .formatted(
+                                      nodes
+                                          .slot()
+                                          .map(slot -> "" + slot.statusPort())
+                                          .orElse("of the pool"))
+                              + " kubectl -n %s describe daemonset,pod -l %s=%s"
+                                  .formatted(namespace, Labels.POOL, state.pool().name())
+                          : "it is not Ready. Repair it, or delete its Node if it is gone for good."));
     }
     if (!report.get().problem().isEmpty()) {
       return Optional.of(report.get().problem());
@@ -155,6 +180,24 @@ public final class PoolStatusFactory {
                 .orElse(
                     "it has no interface for the pool's addresses. Connect it, or leave it out of spec.nodeSelector.")
             : "it joins when all other nodes know it.");
+  }
+
+  /** What the other agents know of a node that does not report. */
+  private static Optional<String> seenByPeers(PoolNodes nodes, Node node) {
+    List<String> witnesses =
+        nodes.reports().values().stream()
+            .filter(report -> report.unreachable().contains(node.name()))
+            .map(PoolReport::node)
+            .sorted()
+            .toList();
+    return nodes
+        .slot()
+        .filter(_ -> !witnesses.isEmpty())
+        .map(
+            slot ->
+                PoolReport.PARTIAL_FAILURE
+                    + "it is on the network, but answers no TCP handshake from %s, and its agent does not report. Check its firewall and switch port, and open port %d to the node."
+                        .formatted(Problem.some(witnesses), slot.statusPort()));
   }
 
   /** Such a node is still ready if it can hold the pool's IPv4 addresses. */

@@ -9,6 +9,7 @@ import dev.mainstay.operator.pool.SimulatedPools;
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import dev.mainstay.operator.status.PoolReason;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PoolConditionsTest {
@@ -69,6 +71,30 @@ class PoolConditionsTest {
     // Then
     assertThat(status.conditions()).hasSameSizeAs(WELL.keySet());
     assertThat(faults(status)).isEqualTo(expected);
+  }
+
+  @Test
+  void peersNameANodeThatCannotReportInOneEvent() {
+    Pool before = sim.pools.get("lan");
+    sim.around.kill(3);
+    sim.around.unreachable.addAll(List.of("n2", "n3"));
+
+    AddressPoolStatus status = sim.settleAndWait().status("lan");
+
+    assertThat(PoolStatusFactory.newPartialFailures(before, status))
+        .singleElement()
+        .asString()
+        .contains("Node n3: ", "no TCP handshake from n1");
+    assertThat(PoolStatusFactory.newPartialFailures(sim.pools.get("lan"), status)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "'detectPartialFailures: false', false"})
+  void agentsLearnWhetherToDetectPartialFailures(String field, boolean expected) {
+    sim.pool("lan", "addresses: [192.0.2.200/30], failover: {" + field + "}").settle();
+
+    assertThat(PoolConfig.read(sim.config("lan").text()).detectsPartialFailures())
+        .isEqualTo(expected);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param instances one for each address in use, and a reserve of passive ones
  * @param uses the addresses that a Service has
  * @param ranges that belong to the pool, with or without instances. Only the operator uses them
+ * @param detectsPartialFailures whether a node withdraws if it hears no peer
  */
 public record PoolConfig(
     PoolSlot slot,
@@ -29,7 +30,8 @@ public record PoolConfig(
     List<Instance> instances,
     List<Use> uses,
     NodeStates nodeStates,
-    AddressSet ranges) {
+    AddressSet ranges,
+    boolean detectsPartialFailures) {
   /** Its key in the pool's ConfigMap. */
   public static final String KEY = "pool.conf";
 
@@ -48,11 +50,12 @@ public record PoolConfig(
       List<String> speakers,
       List<Instance> instances,
       List<Use> uses) {
-    this(slot, intervalMillis, speakers, instances, uses, NodeStates.NONE, AddressSet.EMPTY);
+    this(slot, intervalMillis, speakers, instances, uses, NodeStates.NONE, AddressSet.EMPTY, true);
   }
 
   public PoolConfig with(NodeStates states) {
-    return new PoolConfig(slot, intervalMillis, speakers, instances, uses, states, ranges);
+    return new PoolConfig(
+        slot, intervalMillis, speakers, instances, uses, states, ranges, detectsPartialFailures);
   }
 
   /** The VRRP instance of one address. {@code seats}: in the order of the nodes' names. */
@@ -136,13 +139,15 @@ public record PoolConfig(
                         line.list("health", Integer::valueOf)))
             .toList(),
         NodeStates.read(lines),
-        AddressSet.read(pool.list("ranges", entry -> entry)));
+        AddressSet.read(pool.list("ranges", entry -> entry)),
+        !pool.text("partial-failures").equals("ignore"));
   }
 
   public String text() {
     var text = new StringBuilder("pool");
     text.append(pair("slot", slot.number())).append(pair("interval", intervalMillis));
-    text.append(pair("speakers", speakers)).append(pair("ranges", ranges.entries())).append('\n');
+    text.append(pair("speakers", speakers)).append(pair("ranges", ranges.entries()));
+    text.append(pair("partial-failures", detectsPartialFailures ? "" : "ignore")).append('\n');
     for (Use use : uses) {
       text.append("use").append(pair("address", use.address())).append(pair("ports", use.ports()));
       text.append(pair("health", use.healthPorts())).append('\n');

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param ipvs whether kube-proxy runs in IPVS mode here
  * @param interfaces without the addresses that the node holds for this pool
  * @param addresses those that are in use, on this node, or on a foreign machine
+ * @param unreachable the peers that answer ARP or send packets, but answer no TCP handshake
  */
 public record PoolReport(
     String node,
@@ -26,7 +27,11 @@ public record PoolReport(
     String problem,
     boolean ipvs,
     List<Nic> interfaces,
-    List<Address> addresses) {
+    List<Address> addresses,
+    List<String> unreachable) {
+  /** The beginning of the problem of a node that runs, but receives nothing from its peers. */
+  public static final String PARTIAL_FAILURE = "it has a partial network failure: ";
+
   /** The operator adds this query to its requests, with the hash of the stored configuration. */
   public static final String CONFIG_QUERY = "config=";
 
@@ -35,6 +40,18 @@ public record PoolReport(
   public PoolReport {
     interfaces = List.copyOf(interfaces);
     addresses = List.copyOf(addresses);
+    unreachable = List.copyOf(unreachable);
+  }
+
+  /** Without unreachable peers. */
+  public PoolReport(
+      String node,
+      String configHash,
+      String problem,
+      boolean ipvs,
+      List<Nic> interfaces,
+      List<Address> addresses) {
+    this(node, configHash, problem, ipvs, interfaces, addresses, List.of());
   }
 
   /**
@@ -87,7 +104,8 @@ public record PoolReport(
         Lines.of(lines, "interface").map(PoolReport::nic).toList(),
         Lines.of(lines, "address")
             .map(l -> new Address(l.address("ip"), state(l.text("state")), l.text("detail")))
-            .toList());
+            .toList(),
+        node.list("unreachable", name -> name));
   }
 
   private static Nic nic(Lines.Line line) {
@@ -107,6 +125,7 @@ public record PoolReport(
   public String text() {
     var text = new StringBuilder("node");
     text.append(pair("name", node)).append(pair("config", configHash));
+    text.append(pair("unreachable", unreachable));
     text.append(pair("ipvs", ipvs)).append(pair("problem", problem)).append('\n');
     for (Nic nic : interfaces) {
       text.append("interface").append(pair("name", nic.name()));
