@@ -1,9 +1,15 @@
 #!/usr/bin/env bash
 # Runs the tests of one part in a new process, and so in new clusters. parts.sh calls it.
-#   part.sh quick|slow CLASS,... [WHAT setup.sh MUST ADD ...]
+#   part.sh quick|slow CLASS,... [WHAT setup.sh MUST ADD ...]    without a class: the slow tests with real daemons
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+
+if [[ -z $2 ]]; then
+  cd "$ROOT"
+  MAINSTAY_E2E=required exec bash "$LAB/run.sh" ./mvnw -B -ntp -pl operator/controller -am test -Dgroups=whole \
+    -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3
+fi
 
 # Twice the time that a part may take on two cores, so that a busy machine does not reach it.
 options=(-De2e.limit-seconds=3600 "-Dit.test=$2")

@@ -76,6 +76,6 @@ else
   MAVEN_ARGS+=" -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip"
   tests daemons "tests with real daemons, and the other seeds" \
     bash "$LAB/run.sh" ./mvnw -B -ntp -pl '!e2e/bench' test -Dgroups=daemons,seeded -Dseeds.part=rest \
-    -Dsurefire.reportNameSuffix=rest
+    -DexcludedGroups=whole -Dsurefire.reportNameSuffix=rest
   tests story "checkers, and the main story in a cluster" bash "$LAB/parts.sh" --quick "${main_parts[@]}"
 fi

@@ -60,12 +60,13 @@ RUN mkdir -p /usr/share/man/man1 \
  && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt install -y -q --no-install-recommends \
       openjdk-25-jdk-headless binutils gcc libc6-dev
 # What jdeps names for target/lib, less three that are only looked for: java.compiler (annotation
-# processing), java.desktop and java.sql (Jackson and Micrometer do without); plus the HTTP server.
+# processing), java.desktop and java.sql (Jackson and Micrometer do without); plus the HTTP server,
+# and jdk.net for a socket option of the agent.
 # Elliptic curves have been part of java.base since JDK 22.
 # No public CAs: the operator trusts the cluster's CA and etcd's, both given as files.
 # The archive for uncompressed pointers (heaps over 32 GiB) and that for compact headers stay out.
 RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
-      --add-modules java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.unsupported \
+      --add-modules java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported \
       --strip-debug --no-header-files --no-man-pages --generate-cds-archive --output /opt/java \
  && find /opt/java -name 'classes*.jsa' ! -name classes.jsa -delete \
  && rm -f /opt/java/lib/security/cacerts \
@@ -78,7 +79,7 @@ RUN for name in mainstay-check mainstay-renew; do \
     done \
  && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
  && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-keepalived.so \
-      /src/mainstay-send-buffer.c /src/mainstay-deprecate.c /src/mainstay-inotify.c /src/repeat.c \
+      /src/mainstay-send-buffer.c /src/mainstay-deprecate.c /src/mainstay-inotify.c /src/repeat.c /src/announce.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
 # The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are

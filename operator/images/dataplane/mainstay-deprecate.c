@@ -12,6 +12,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "announce.h"
 #include "repeat.h"
 
 static int adds_ipv4_address(const struct msghdr *message) {
@@ -26,6 +27,9 @@ static int adds_ipv4_address(const struct msghdr *message) {
 }
 
 ssize_t sendmsg(int fd, const struct msghdr *message, int flags) {
+  if (hold_back(fd, message)) {
+    return 0; /* keepalived looks only for an error */
+  }
   if (!adds_ipv4_address(message)) {
     ssize_t sent = syscall(SYS_sendmsg, fd, message, flags);
     if (sent > 0) {

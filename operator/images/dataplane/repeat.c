@@ -14,7 +14,7 @@
 
 enum { VRRP = 112, PRIORITY_OFFSET = 2 };
 
-static int is_vrrp(int fd) {
+int is_vrrp(int fd) {
   int protocol;
   socklen_t size = sizeof protocol;
   return getsockopt(fd, SOL_SOCKET, SO_PROTOCOL, &protocol, &size) == 0 && protocol == VRRP;

@@ -59,8 +59,13 @@ spec:
                 default:
                   profile: Balanced
                   preempt: false
+                  detectPartialFailures: true
                 description: When and how fast another node takes a virtual IP.
                 properties:
+                  detectPartialFailures:
+                    default: true
+                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, leaves the virtual IPs to the others. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md."
+                    type: boolean
                   preempt:
                     default: false
                     description: "Whether a node with a higher priority takes a virtual IP back once it has been fit for 30 s. Every move resets the connections, so the default is false."
@@ -296,7 +301,7 @@ spec:
                     properties:
                       closeSeconds:
                         default: 5
-                        description: Seconds that a connection may stay half closed; without a limit such connections use up maxConnections.
+                        description: Seconds that HAProxy waits for the client of a half-closed connection; without a limit such connections use up maxConnections.
                         maximum: 300.0
                         minimum: 1.0
                         type: integer

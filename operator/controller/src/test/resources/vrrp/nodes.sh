@@ -5,7 +5,7 @@
 mkdir -p /run/mainstay /etc/mainstay/vip
 ip link add br0 type bridge
 ip link set br0 up
-for i in 1 2 3; do
+for i in ${NODES:-1 2 3}; do
   mkdir -p "/run/cp-$i/vip" "/run/cp-$i/json"
   # Slower than any profile that is tested here, so that a busy machine moves nothing.
   sed 's/advert_int .*/advert_int 0.30/' "/check/cp-$i.conf" >"/run/cp-$i/keepalived.conf"

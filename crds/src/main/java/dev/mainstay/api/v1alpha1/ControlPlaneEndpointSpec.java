@@ -201,11 +201,22 @@ public record ControlPlaneEndpointSpec(
           @JsonPropertyDescription(
               "Whether a node with a higher priority takes a virtual IP back once it has been fit"
                   + " for 30 s. Every move resets the connections, so the default is false.")
-          boolean preempt) {
+          boolean preempt,
+      @Default("true")
+          @JsonPropertyDescription(
+              "Whether a node that still runs but cannot serve clients, for example behind a firewall,"
+                  + " leaves the virtual IPs to the others. Needs three nodes and the provider"
+                  + " HAProxyKeepalived: docs/partial-failures.md.")
+          Boolean detectPartialFailures) {
     static final Failover DEFAULT = new Failover(Profile.Balanced, false);
 
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
+      detectPartialFailures = detectPartialFailures == null || detectPartialFailures;
+    }
+
+    public Failover(Profile profile, boolean preempt) {
+      this(profile, preempt, true);
     }
   }
 

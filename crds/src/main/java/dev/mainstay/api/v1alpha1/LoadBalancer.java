@@ -61,8 +61,8 @@ public record LoadBalancer(
           @Min(1)
           @Max(300)
           @JsonPropertyDescription(
-              "Seconds that a connection may stay half closed; without a limit such connections use"
-                  + " up maxConnections.")
+              "Seconds that HAProxy waits for the client of a half-closed connection; without a limit"
+                  + " such connections use up maxConnections.")
           int closeSeconds) {
     static final Timeouts DEFAULT = new Timeouts(500, 3600, 5);
 

@@ -33,7 +33,8 @@ class ArchitectureTest {
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
           AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily
-          Assessment Comparison ConfigVersions FaultTexts Handover Hearing HoldTimer\
+          Assessment Comparison ConfigVersions FaultTexts Handover Hearing HoldTimer
+          VrrpNetwork Reach Symptom Witness Diagnosis Standing NetworkJudge\
           """
               .split("\\s"));
 
@@ -43,7 +44,7 @@ class ArchitectureTest {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage("..operator.agent..", "..operator.protocol..", "java..")
-                .or(resideInAnyPackage("org.jspecify.."))
+                .or(resideInAnyPackage("org.jspecify..", "jdk.net"))
                 .and(DescribedPredicate.not(simpleName("NodeReportReader"))))
         .because("it runs as root, and its class path has nothing else, not even Jackson")
         .check(AGENT);
@@ -66,6 +67,10 @@ class ArchitectureTest {
         .onlyDependOnClassesThat(
             pure.or(resideInAnyPackage("..protocol.(config|net|pool|report)", "java.util.."))
                 .or(resideInAnyPackage("org.jspecify.."))
+                .or(
+                    DescribedPredicate.describe(
+                        "an enum's values",
+                        (JavaClass c) -> c.isArray() && pure.test(c.getBaseComponentType())))
                 .or(simpleName("int[]")) // the compiler's table for a switch over an enum
                 .or(nameMatching("java\\.lang\\.(?!Process|Runtime$|System|Thread)\\w+")))
         .because("a test gives them a snapshot and reads the actions that they return")

@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.backends;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -77,6 +78,25 @@ public final class DrainWatch {
     }
     confirmed = out;
     withdrawn = active.vips().stream().anyMatch(Vip::routed) && withdraw(active, leaving);
+    return rest;
+  }
+
+  /**
+   * Also drains the servers on hosts that lose packets, as long as another one serves. Takes what
+   * {@link #step} has returned, and returns the rest.
+   */
+  public List<Backend> avoid(
+      Set<IpAddress> hosts, List<Backend> usable, ExcludedNodes excluded, BackendStates states) {
+    List<Backend> rest =
+        usable.stream()
+            .filter(b -> !hosts.contains(b.host()) || excluded.names().contains(b.name()))
+            .toList();
+    if (rest.equals(usable)
+        || excluded.names().contains(machine.files().active().node())
+        || rest.stream().noneMatch(b -> states.isUp(b) && !excluded.names().contains(b.name()))) {
+      return usable;
+    }
+    usable.stream().filter(backend -> !rest.contains(backend)).forEach(loadBalancers::drain);
     return rest;
   }
 

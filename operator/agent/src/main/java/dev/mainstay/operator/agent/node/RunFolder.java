@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * outlives both containers.
  */
 public final class RunFolder {
+  /** A mute ends after this time unless it is renewed. announce.c has the same figure. */
+  public static final int MUTE_SECONDS = 10;
+
   private static final int CHUNK = 1024;
   private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
@@ -224,14 +227,44 @@ public final class RunFolder {
 
   /** Tells keepalived whether the node has lost a source address. Returns whether that is news. */
   public boolean sourceLost(IpAddress address, boolean lost) throws IOException {
-    Path file = folder.resolve("source-" + address);
+    return track(folder.resolve("source-" + address), lost);
+  }
+
+  /** The same for the lowest priority in the network of this source address. */
+  public boolean demote(IpAddress source, boolean demoted) throws IOException {
+    return track(folder.resolve("demoted-" + source), demoted);
+  }
+
+  public boolean isDemoted(IpAddress source) {
+    return "1\n".equals(read(folder.resolve("demoted-" + source)));
+  }
+
+  /** Makes keepalived's library drop what it sends about a virtual IP. The file needs no room. */
+  public void mute(IpAddress address, boolean muted) throws IOException {
+    if (muted) {
+      Files.writeString(muteFile(address), "");
+    } else {
+      Files.deleteIfExists(muteFile(address));
+    }
+  }
+
+  public boolean isMuted(IpAddress address) {
+    return Math.abs(System.currentTimeMillis() - muteFile(address).toFile().lastModified())
+        < MUTE_SECONDS * 1000;
+  }
+
+  private Path muteFile(IpAddress address) {
+    return folder.resolve("muted-" + address);
+  }
+
+  private static boolean track(Path file, boolean set) throws IOException {
     String before = read(file);
-    String now = lost ? "1\n" : "0\n";
+    String now = set ? "1\n" : "0\n";
     if (now.equals(before)) {
       return false;
     }
     overwrite(file, now);
-    return lost || before != null;
+    return set || before != null;
   }
 
   /** Changes a file in place, so it needs no room and is never empty. */

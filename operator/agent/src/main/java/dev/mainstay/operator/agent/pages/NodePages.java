@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.pages;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -17,6 +18,7 @@ public final class NodePages implements Pages {
   private final Supplier<Page> loadBalancerA;
   private final Supplier<Page> loadBalancerB;
   private final Function<IpAddress, Optional<String>> clients;
+  private final BiFunction<IpAddress, Boolean, Optional<String>> witness;
   private volatile Content content = new Content("", 0, List.of());
 
   /**
@@ -39,13 +41,16 @@ public final class NodePages implements Pages {
    * @param loadBalancerA metrics of that load balancer, which serves them only on this node
    * @param loadBalancerB the same for the other one
    * @param clients this node's client connections for the asking address; empty for a stranger
+   * @param witness likewise what it sees of its peers, padded or not
    */
   public NodePages(
       String node,
       Supplier<String> metrics,
       Supplier<Page> loadBalancerA,
       Supplier<Page> loadBalancerB,
-      Function<IpAddress, Optional<String>> clients) {
+      Function<IpAddress, Optional<String>> clients,
+      BiFunction<IpAddress, Boolean, Optional<String>> witness) {
+    this.witness = witness;
     this.clients = clients;
     this.node = node;
     this.metrics = metrics;
@@ -70,7 +75,9 @@ public final class NodePages implements Pages {
           Tokens.admit(request, source, content.digests())
               ? guarded(request.path())
               : Tokens.NEEDED;
-      case "/clients" -> clients(request.authorization(), source);
+      case "/clients" -> forAgents(request, () -> clients.apply(source));
+      case "/witness" ->
+          forAgents(request, () -> witness.apply(source, !request.query().isEmpty()));
       default -> Page.text(404, "no such page\n");
     };
   }
@@ -79,9 +86,9 @@ public final class NodePages implements Pages {
    * Another node proves itself by its address, and by a digest of a token. Without the Secret the
    * address has to do, because a failover must not depend on the API.
    */
-  private Page clients(String authorization, IpAddress source) {
-    boolean agent = Tokens.admitAgent(authorization, content.digests());
-    return (agent ? clients.apply(source) : Optional.<String>empty())
+  private Page forAgents(Request request, Supplier<Optional<String>> page) {
+    boolean agent = Tokens.admitAgent(request.authorization(), content.digests());
+    return (agent ? page.get() : Optional.<String>empty())
         .map(list -> Page.text(200, list))
         .orElseGet(() -> Page.text(403, "only for the other nodes of this endpoint\n"));
   }

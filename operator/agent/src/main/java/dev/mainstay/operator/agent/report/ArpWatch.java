@@ -24,6 +24,9 @@ public final class ArpWatch {
   /** Rounds come once a second, and more often while something changes. */
   private static final int PAUSE_MILLIS = 500;
 
+  /** With more addresses, rounds are left out: ARP inspection counts probes and replies too. */
+  private static final int PROBES_A_SECOND = 3;
+
   /** A machine counts from its third reply. In a move, two nodes have the address for less. */
   private static final int LASTING_MILLIS = 1500;
 
@@ -65,7 +68,8 @@ public final class ArpWatch {
     probes.keySet().retainAll(held.stream().map(NodeReport.Vrrp::address).toList());
     if (!held.isEmpty()) {
       arp.replies().forEach(this::take);
-      held.forEach(vrrp -> ask(vrrp, report.interfaces(), millis));
+      int skipped = (held.size() - 1) / PROBES_A_SECOND * 1000;
+      held.forEach(vrrp -> ask(vrrp, report.interfaces(), millis, skipped));
     }
     Map<IpAddress, List<String>> found = new HashMap<>();
     probes.forEach((address, probe) -> found.put(address, lasting(probe.machines())));
@@ -96,14 +100,17 @@ public final class ArpWatch {
     return own.contains(mac);
   }
 
-  private void ask(NodeReport.Vrrp vrrp, List<NodeReport.Nic> nics, long millis) {
+  private void ask(
+      NodeReport.Vrrp vrrp, List<NodeReport.Nic> nics, long millis, int skippedMillis) {
     Probe last = probes.get(vrrp.address());
-    if (last != null && millis - last.sent() < PAUSE_MILLIS) {
+    if (last != null && millis - last.sent() < PAUSE_MILLIS + skippedMillis) {
       return;
     }
     probes.remove(vrrp.address());
     Map<String, Replies> machines = last == null ? new TreeMap<>() : last.machines();
-    machines.values().removeIf(replies -> millis - replies.last() >= GONE_MILLIS);
+    machines
+        .values()
+        .removeIf(replies -> millis - replies.last() >= GONE_MILLIS + 2L * skippedMillis);
     for (NodeReport.Nic nic : nics) {
       String mac = nic.mac();
       if (nic.name().equals(vrrp.iface()) && mac != null) {

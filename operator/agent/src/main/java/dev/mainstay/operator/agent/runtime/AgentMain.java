@@ -82,7 +82,8 @@ public final class AgentMain {
             () -> figures.text() + deadConnections.metrics(),
             new LoadBalancerPage(slot.healthPortA(), clock::millis),
             new LoadBalancerPage(slot.healthPortB(), clock::millis),
-            deadConnections::clientsPage);
+            deadConnections::clientsPage,
+            deadConnections.partialFailures()::page);
     changes = new Changes(configurations, files.folder().resolve("vrrp"));
   }
 
@@ -114,6 +115,7 @@ public final class AgentMain {
     workers.start("wake-up", deadConnections::wakeClients);
     workers.start("backends", deadConnections::watchBackends);
     workers.start("exclusions", deadConnections::watchExclusions);
+    workers.start("partial-failures", deadConnections.partialFailures()::run);
     while (true) {
       pause();
       round();
@@ -143,7 +145,10 @@ public final class AgentMain {
     try {
       Agent.Findings found = agent.round();
       var others = arp.next(found.report(), clock.millis());
-      NodeReport report = deadConnections.after(found).withAlsoAnswering(others);
+      NodeReport report =
+          deadConnections
+              .partialFailures()
+              .after(deadConnections.after(found).withAlsoAnswering(others), found.digests());
       pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {
       log("this round failed: " + e);

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
+import dev.mainstay.operator.agent.backends.Backend;
 import dev.mainstay.operator.agent.backends.BackendWatch;
 import dev.mainstay.operator.agent.backends.DrainWatch;
 import dev.mainstay.operator.agent.backends.ExclusionWatch;
@@ -15,6 +16,7 @@ import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.partial.PartialFailureWatch;
 import dev.mainstay.operator.agent.wakeup.OwnClients;
 import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.agent.wakeup.WakeUp;
@@ -27,6 +29,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -52,6 +55,7 @@ final class DeadConnections {
   private final DrainWatch drains;
   private final StoppedMemberWatch members;
   private final ExclusionWatch exclusions;
+  private final PartialFailureWatch partialFailures;
   private AgentConfig config = AgentConfig.NONE;
 
   /** {@code pagePort}: of the operator's replicas. */
@@ -70,7 +74,12 @@ final class DeadConnections {
     drains = new DrainWatch(machine, loadBalancers);
     members = new StoppedMemberWatch(machine, network, loadBalancers, backends::states, threads);
     exclusions = new ExclusionWatch(machine, loadBalancers, sources::exclude);
+    partialFailures = new PartialFailureWatch(machine, loadBalancers, backends::states, threads);
     held.onChange(backendWork::tell);
+  }
+
+  PartialFailureWatch partialFailures() {
+    return partialFailures;
   }
 
   /** Called after each round. Adds the woken clients and the unused API servers to its report. */
@@ -140,7 +149,10 @@ final class DeadConnections {
       LeavingNodes leaving = leavingNodes.next();
       members.step(leaving.refusing());
       ExcludedNodes excluded = excludedNodes.next();
-      exclusions.step(excluded, drains.step(leaving, excluded, backends.states()));
+      List<Backend> usable = drains.step(leaving, excluded, backends.states());
+      exclusions.step(
+          excluded,
+          drains.avoid(partialFailures.unreliablePeers(), usable, excluded, backends.states()));
       machine.time().sleep(PollPhase.AGENT.after(Instant.now()).toMillis());
     }
   }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.backends;
 
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.ConfigBuilder;
@@ -67,6 +68,19 @@ class DrainWatchTest {
 
     assertThat(balancers.drained).isEqualTo(out ? Set.of("cp-2") : Set.of());
     assertThat(report().drained()).containsExactlyElementsOf(balancers.drained);
+  }
+
+  @ParameterizedTest(name = "down: {0}; excluded: {1}")
+  @CsvSource({"-, -, true", "cp-1 cp-2, -, false", "cp-1, cp-2, false", "-, cp-3, false"})
+  void lossyServerIsOutOnlyWhileAnotherOneServes(String failed, String foreign, boolean out) {
+    var states = new BackendStates(balancers.backends(), Set.of(failed.split(" ")));
+
+    List<Backend> rest =
+        watch.avoid(
+            Set.of(ip("192.0.2.13")), states.all(), new ExcludedNodes(Set.of(foreign)), states);
+
+    assertThat(balancers.drained.contains("cp-3")).isEqualTo(out);
+    assertThat(rest).hasSize(out ? 2 : 3);
   }
 
   @Test

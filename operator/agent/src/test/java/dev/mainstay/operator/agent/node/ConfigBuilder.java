@@ -100,7 +100,8 @@ public final class ConfigBuilder {
   public String text() {
     var head =
         new Head("main", node, generation, takeoverMillis, new Ports(6443, 6443, redirected), 0);
-    return new NodeConfig(head, awaited, vips, takes, List.of(), keeps, List.of(9441), vrrp).text();
+    return new NodeConfig(head, awaited, vips, takes, List.of(), keeps, List.of(9441), vrrp, false)
+        .text();
   }
 
   public AgentConfig config() {

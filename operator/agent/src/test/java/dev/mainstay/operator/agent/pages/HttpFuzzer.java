@@ -19,7 +19,13 @@ public final class HttpFuzzer {
   private static final IpAddress CLIENT = ip("192.0.2.50");
   private static final Page EMPTY = Page.text(200, "");
   private static final NodePages PAGES =
-      new NodePages("cp-1", () -> "", () -> EMPTY, () -> EMPTY, _ -> Optional.of(""));
+      new NodePages(
+          "cp-1",
+          () -> "",
+          () -> EMPTY,
+          () -> EMPTY,
+          _ -> Optional.of(""),
+          (_, _) -> Optional.of(""));
 
   private HttpFuzzer() {}
 

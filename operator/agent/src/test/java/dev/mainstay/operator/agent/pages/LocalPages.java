@@ -19,7 +19,9 @@ final class LocalPages {
 
   static PageServer server(String status, Supplier<String> metrics) throws IOException {
     Supplier<Page> empty = () -> Page.text(200, "");
-    var pages = new NodePages("cp-1", metrics, empty, empty, asking -> Optional.empty());
+    var pages =
+        new NodePages(
+            "cp-1", metrics, empty, empty, asking -> Optional.empty(), (_, _) -> Optional.empty());
     pages.show(new Content(status, 3, List.of()));
     return new PageServer(
         new InetSocketAddress(0), pages, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

@@ -25,7 +25,8 @@ class NodePagesTest {
           () -> "own\n",
           () -> Page.text(200, "a\n"),
           () -> Page.text(503, "this load balancer does not answer\n"),
-          asking -> Optional.of("list\n").filter(list -> asking.equals(ip("192.0.2.12"))));
+          asking -> Optional.of("list\n").filter(list -> asking.equals(ip("192.0.2.12"))),
+          (asking, _) -> Optional.of("view\n").filter(_ -> asking.equals(ip("192.0.2.12"))));
 
   @ParameterizedTest(name = "{0}: here {1}, from elsewhere {2}, with token {3}")
   @CsvSource({
@@ -103,6 +104,9 @@ class NodePagesTest {
 
     // Then
     assertThat(page.code()).isEqualTo(code);
+    assertThat(
+            pages.answer(new Request("GET", "/witness", authorization, false), ip(source)).code())
+        .isEqualTo(code);
     assertThat(page.body().equals("list\n")).isEqualTo(code == 200);
   }
 

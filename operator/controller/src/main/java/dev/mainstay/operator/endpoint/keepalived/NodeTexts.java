@@ -40,6 +40,7 @@ public final class NodeTexts {
         NodeHead.of(
             plan, node, generation, timing.takeoverMillis(), KeepalivedInstances.LIFETIME_SECONDS),
         List.of(slot.healthPortA(), slot.healthPortB()),
-        KeepalivedInstances.of(plan.instances(), node, slot, timing));
+        KeepalivedInstances.of(plan.instances(), node, slot, timing),
+        plan.spec().failover().detectPartialFailures());
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 /** A test whose script has the functions of {@code servers.sh}. */
 abstract class FakeServersTestBase extends ImageTestBase {
   /** Runs on the host, because the image has no openssl. */
-  private static final String CERTIFICATES =
+  static final String CERTIFICATES =
       """
       for name in cluster other; do
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param keeps virtual IPs for which this node answers until a kube-vip has them
  * @param healthPorts of the load balancers that keepalived checks
  * @param vrrp keepalived's instances, one for each virtual IP; none with kube-vip
+ * @param detectsPartialFailures whether the agent demotes this node while it only half works
  */
 public record NodeConfig(
     Head head,
@@ -28,7 +29,8 @@ public record NodeConfig(
     List<Peers> peers,
     List<Keep> keeps,
     List<Integer> healthPorts,
-    List<Vrrp> vrrp) {
+    List<Vrrp> vrrp,
+    boolean detectsPartialFailures) {
   public NodeConfig {
     vips = List.copyOf(vips);
     takes = List.copyOf(takes);
@@ -116,18 +118,27 @@ public record NodeConfig(
   }
 
   /** A configuration with which keepalived moves the addresses. */
-  public static NodeConfig ofVrrp(Head head, List<Integer> healthPorts, List<Vrrp> vrrp) {
+  public static NodeConfig ofVrrp(
+      Head head, List<Integer> healthPorts, List<Vrrp> vrrp, boolean detectsPartialFailures) {
     List<Vip> vips =
         vrrp.stream().map(v -> new Vip(v.address(), v.nic(), OptionalInt.empty())).toList();
     return new NodeConfig(
-        head, OptionalInt.empty(), vips, List.of(), List.of(), List.of(), healthPorts, vrrp);
+        head,
+        OptionalInt.empty(),
+        vips,
+        List.of(),
+        List.of(),
+        List.of(),
+        healthPorts,
+        vrrp,
+        detectsPartialFailures);
   }
 
   /** A configuration with which another program moves them, and the agent only watches. */
   public static NodeConfig ofNetworks(
       Head head, List<Vip> vips, List<Peers> peers, List<Keep> keeps) {
     return new NodeConfig(
-        head, OptionalInt.empty(), vips, List.of(), peers, keeps, List.of(), List.of());
+        head, OptionalInt.empty(), vips, List.of(), peers, keeps, List.of(), List.of(), false);
   }
 
   /**
@@ -158,12 +169,31 @@ public record NodeConfig(
     var kept =
         new Head(
             head.endpoint, head.node, old, head.takeoverMillis, head.ports, head.lifetimeSeconds);
-    var same = new NodeConfig(kept, awaitedPort, vips, takes, peers, keeps, healthPorts, vrrp);
+    var same =
+        new NodeConfig(
+            kept,
+            awaitedPort,
+            vips,
+            takes,
+            peers,
+            keeps,
+            healthPorts,
+            vrrp,
+            detectsPartialFailures);
     return same.text().equals(stored) ? same : this;
   }
 
   public NodeConfig awaiting(int port) {
-    return new NodeConfig(head, OptionalInt.of(port), vips, takes, peers, keeps, healthPorts, vrrp);
+    return new NodeConfig(
+        head,
+        OptionalInt.of(port),
+        vips,
+        takes,
+        peers,
+        keeps,
+        healthPorts,
+        vrrp,
+        detectsPartialFailures);
   }
 
   public boolean has(IpAddress address) {
@@ -181,6 +211,11 @@ public record NodeConfig(
   /** Whether the node may take an address from a holder that works. */
   public boolean preempts() {
     return !takes.isEmpty() || vrrp.stream().anyMatch(v -> v.preemptDelaySeconds().isPresent());
+  }
+
+  /** Of two nodes, neither has a majority that could say which one is broken. */
+  public boolean mayDemote(Vrrp instance) {
+    return detectsPartialFailures && instance.peers().size() >= 2;
   }
 
   /** Whether keepalived moves the virtual IPs. */

@@ -69,7 +69,8 @@ final class NodeConfigReader {
             .map(word -> number(word.replace("\"", "")))
             .filter(port -> port > 0)
             .toList(),
-        instances(lines));
+        instances(lines),
+        all(lines, "detect-partial-failures").findAny().isPresent());
   }
 
   private static Head head(List<Line> lines) {

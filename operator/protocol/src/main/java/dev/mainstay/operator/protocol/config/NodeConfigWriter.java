@@ -15,6 +15,8 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +40,20 @@ final class NodeConfigWriter {
       blocks.global(config.head().node());
       writer.check();
       blocks.sources();
-      config.vrrp().forEach(vrrp -> blocks.instance(vrrp, word("check_load_balancer"), word("")));
+      Map<IpAddress, ConfigWord> demotions = new HashMap<>();
+      config.vrrp().stream()
+          .filter(config::mayDemote)
+          .map(NodeConfig.Vrrp::source)
+          .distinct()
+          .forEach(source -> demotions.put(source, blocks.demotionFile(source)));
+      config
+          .vrrp()
+          .forEach(
+              vrrp ->
+                  blocks.instance(
+                      vrrp,
+                      word("check_load_balancer"),
+                      demotions.getOrDefault(vrrp.source(), word(""))));
     }
     return writer.file.text();
   }
@@ -59,6 +74,9 @@ final class NodeConfigWriter {
     file.line(
         joined(word("# mainstay clients port="), port(head.ports().client())),
         joined(word("api-port="), port(head.ports().api())));
+    if (config.detectsPartialFailures()) {
+      file.line(word("# mainstay detect-partial-failures"));
+    }
     if (head.lifetimeSeconds() == Head.FOREVER) {
       file.line(word("# mainstay lifetime forever"));
     } else if (head.lifetimeSeconds() > 0) {

@@ -110,6 +110,16 @@ final class VrrpBlocks {
     return name;
   }
 
+  /**
+   * Writes the file whose 1 lowers every priority to 1. Unlike in FAULT, the node can still hold
+   * the addresses. Returns its name.
+   */
+  ConfigWord demotionFile(IpAddress source) {
+    ConfigWord name = joined(word("demoted_"), address(source));
+    trackFile(name, joined(word("demoted-"), address(source)), word("weight -253"));
+    return name;
+  }
+
   /** {@code path}: in /run/mainstay. */
   private void trackFile(ConfigWord name, ConfigWord path, ConfigWord weight) {
     file.block(

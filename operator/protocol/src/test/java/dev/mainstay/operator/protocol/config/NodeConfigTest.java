@@ -149,7 +149,8 @@ class NodeConfigTest {
         some(random, peers),
         some(random, keeps),
         keepalived ? List.of(9441, 9442) : List.of(),
-        keepalived ? vrrp : List.of());
+        keepalived ? vrrp : List.of(),
+        random.nextBoolean());
   }
 
   private static OptionalInt maybe(Random random, int from, int below) {

@@ -1,0 +1,207 @@
+package dev.mainstay.operator.agent.partial;
+
+import static dev.mainstay.operator.testing.Addresses.ip;
+
+import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.partial.NetworkJudge.Decision;
+import dev.mainstay.operator.agent.partial.NetworkJudge.Role;
+import dev.mainstay.operator.agent.partial.NetworkJudge.Round;
+import dev.mainstay.operator.agent.partial.Reach.Sample;
+import dev.mainstay.operator.agent.partial.Reach.Tally;
+import dev.mainstay.operator.agent.partial.Witness.Fitness;
+import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Judges on a network that loses IP packets, with models of VRRP and of a stacked etcd. Node 0 has
+ * the highest priority, and holds the address at first. A round is a second.
+ */
+final class SimulatedNetwork {
+  static final IpAddress ADDRESS = ip("192.0.2.100");
+
+  final List<Member> nodes = new ArrayList<>();
+
+  /** By sender and receiver. */
+  final double[][] loss;
+
+  /** All health checks time out. */
+  boolean overloaded;
+
+  int moves;
+  long millis;
+  private final Random random;
+
+  final class Member {
+    final int number;
+    final IpAddress source;
+    final NetworkJudge judge = new NetworkJudge(Standing.GOOD);
+    final Map<Member, Map.Entry<Long, Witness>> told = new HashMap<>();
+    Decision decision;
+    boolean holds;
+    boolean dead;
+    boolean withoutAgent;
+    boolean firewalled;
+    boolean rejects;
+    boolean apiServerDown;
+    boolean smallMtu;
+    boolean cutOff;
+
+    /** Says that node 0 answers nothing. */
+    boolean wrong;
+
+    long servedAt;
+
+    Member(int number) {
+      this.number = number;
+      source = ip("192.0.2.1" + number);
+      holds = number == 0;
+      decision =
+          new Decision(
+              new Witness(source, Fitness.UNFIT, Map.of()),
+              Standing.GOOD,
+              Set.of(),
+              Set.of(),
+              Set.of(),
+              Map.of(),
+              false);
+    }
+
+    List<Member> others() {
+      return nodes.stream().filter(other -> other != this).toList();
+    }
+
+    double delivery(Member to) {
+      return dead || to.dead ? 0 : 1 - loss[number][to.number];
+    }
+
+    double roundTrip(Member to) {
+      return delivery(to) * to.delivery(this);
+    }
+
+    boolean isServed() {
+      return !overloaded
+          && !cutOff
+          && (nodes.size() == 1 || others().stream().anyMatch(other -> roundTrip(other) > 0.3));
+    }
+
+    boolean answersArp() {
+      return holds && decision.yielded().isEmpty();
+    }
+
+    private int priority() {
+      return decision.standing().isDemoted() ? number : 254 - number;
+    }
+
+    private void vrrp() {
+      boolean before = holds;
+      holds =
+          !dead
+              && others().stream()
+                  .filter(
+                      other ->
+                          other.holds
+                              && other.decision.muted().isEmpty()
+                              && other.delivery(this) > 0.3)
+                  .noneMatch(other -> !before || other.priority() > priority());
+      moves += holds && !before ? 1 : 0;
+    }
+
+    private Sample probe(Member peer) {
+      int sent = judge.handshakes();
+      double chance = peer.firewalled || (wrong && peer.number == 0) ? 0 : roundTrip(peer);
+      int answered = (int) random.doubles(sent).filter(draw -> draw < chance).count();
+      int refused = peer.rejects || peer.apiServerDown ? answered : 0;
+      // TCP makes three attempts within the timeout.
+      boolean page =
+          !peer.withoutAgent && random.doubles(3).anyMatch(draw -> draw < roundTrip(peer));
+      if (page) {
+        told.put(peer, Map.entry(millis, peer.decision.view()));
+      }
+      return new Sample(
+          new Tally(answered - refused, refused, sent - answered),
+          page && (smallMtu || peer.smallMtu),
+          peer.delivery(this) > 0);
+    }
+
+    private void judge() {
+      var vrrp =
+          new Vrrp(
+              ADDRESS,
+              "eth0",
+              "",
+              1,
+              1,
+              OptionalInt.empty(),
+              100,
+              source,
+              others().stream().map(other -> other.source).toList());
+      var config = NodeConfig.ofVrrp(AgentConfig.NONE.all().head(), List.of(), List.of(vrrp), true);
+      Map<IpAddress, Sample> samples = new HashMap<>();
+      others().forEach(peer -> samples.put(peer.source, probe(peer)));
+      told.values().removeIf(entry -> millis - entry.getKey() > 3000);
+      servedAt = isServed() ? millis : servedAt;
+      Set<IpAddress> held = holds ? Set.of(ADDRESS) : Set.of();
+      var round =
+          new Round(
+              millis,
+              samples,
+              apiServerDown ? new Tally(0, 1, 0) : new Tally(1, 0, 0),
+              told.values().stream().map(Map.Entry::getValue).toList(),
+              isServed() ? Fitness.PROVEN : Fitness.FIT,
+              millis - servedAt >= 4000,
+              new Role(
+                  true,
+                  held,
+                  others().stream().anyMatch(Member::answersArp) ? held : Set.of(),
+                  false));
+      VrrpNetwork.of(config).forEach(network -> decision = judge.next(network, round));
+    }
+  }
+
+  SimulatedNetwork(int size, Random random) {
+    this.random = random;
+    loss = new double[size][size];
+    IntStream.range(0, size).forEach(number -> nodes.add(new Member(number)));
+    run(12);
+  }
+
+  void lose(int node, double in, double out) {
+    for (int other = 0; other < nodes.size(); other++) {
+      loss[other][node] = in;
+      loss[node][other] = out;
+    }
+  }
+
+  void run(int rounds) {
+    for (int i = 0; i < rounds; i++) {
+      millis += 1000;
+      nodes.stream().filter(node -> !node.dead && !node.withoutAgent).forEach(Member::judge);
+      nodes.stream().filter(node -> node.dead).forEach(Member::vrrp);
+      nodes.stream()
+          .sorted(Comparator.comparingInt(node -> -node.priority()))
+          .forEachOrdered(Member::vrrp);
+    }
+  }
+
+  /** The nodes to which a client with an empty ARP cache may go. */
+  List<Integer> answering() {
+    return nodes.stream().filter(Member::answersArp).map(node -> node.number).toList();
+  }
+
+  List<Integer> demoted() {
+    return nodes.stream()
+        .filter(node -> node.decision.standing().isDemoted())
+        .map(node -> node.number)
+        .toList();
+  }
+}

@@ -1,0 +1,216 @@
+package dev.mainstay.operator.endpoint.dataplane;
+
+import static dev.mainstay.operator.testing.Addresses.ip;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
+import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.Timing;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
+import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Real agents, keepalived and HAProxy in front of fake API servers. Each case asks during its
+ * fault.
+ */
+@Tag("whole")
+class HalfBrokenNodeTest extends ImageTestBase {
+  private static final String IPV4 = "192.0.2.";
+  private static final String IPV6 = "2001:db8::";
+  private static final String SECOND_NETWORK = "198.51.100.";
+
+  private int nodes = 3;
+  private int addresses = 1;
+
+  /** Slower than the default, so that a busy machine moves nothing. */
+  private Timing timing = new Timing(300);
+
+  @ParameterizedTest(name = "{0} in: {1}, out: {2}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          192.0.2.   | ct state established,related accept; drop | accept
+          192.0.2.   | tcp dport 6443 reject with tcp reset      | accept
+          192.0.2.   | accept                                    | tcp dport { 6443, 2379, 2380 } drop
+          192.0.2.   | meta length > 1400 drop                   | accept
+          192.0.2.   | numgen random mod 100 < 40 drop           | accept
+          192.0.2.   | numgen random mod 100 < 85 drop           | accept
+          192.0.2.   | accept                                    | drop
+          2001:db8:: | drop                                      | accept
+          2001:db8:: | meta l4proto != 58 drop                   | accept
+          """)
+  void clientsLeaveABrokenHolder(String subnet, String in, String out) throws IOException {
+    assertThat(
+            run(
+                "cluster 1; fault 1 '%s' '%s'; serves 2; sleep 8; serves 2; demoted"
+                    .formatted(in, out),
+                subnet))
+        .containsExactly("cp-2 serves", "cp-2 serves", "demoted: cp-1");
+  }
+
+  @Test
+  void secondFailoverWorksWhileOneOfFiveIsDeaf() throws IOException {
+    nodes = 5;
+
+    assertThat(
+            run(
+                "cluster 1; fault 1 drop; serves 2; demoted; ip link set port2 down; serves 3",
+                IPV4))
+        .containsExactly("cp-2 serves", "demoted: cp-1", "cp-3 serves");
+  }
+
+  /** The quorum is lost in the end, so only HAProxy answers. */
+  @Test
+  void deafSeniorStandbyLeavesTheAddressToTheLastHealthyNode() throws IOException {
+    assertThat(
+            run(
+                "cluster 2; fault 1 drop; sleep 2; serves 2; ip link set port2 down; sleep 15; answers 3; demoted",
+                IPV4))
+        .containsExactly("cp-2 serves", "cp-3 serves", "demoted: cp-1");
+  }
+
+  @Test
+  void onlyTheAddressOfTheDeafNetworkMoves() throws IOException {
+    assertThat(
+            run(
+                "cluster 1; NIC=eth1 fault 1 drop; serves 2; cut -d ' ' -f 1 /run/cp-?/vrrp/192.0.2.100",
+                SECOND_NETWORK,
+                IPV4))
+        .containsExactly("cp-2 serves", "MASTER", "BACKUP", "BACKUP");
+  }
+
+  /** keepalived announces its addresses again after a minute. */
+  @Test
+  void deafNodeCausesNoFloodOfArpAndDrawsNoClientLater() throws IOException {
+    addresses = 8;
+    timing = Timing.FAST;
+
+    List<String> seen =
+        run(
+            """
+            cluster 1; count_arp; fault 3 drop; sleep 20; serves 1
+            for _ in {1..100}; do cached; sleep 0.5; done | sort -u
+            arp_rate
+            """,
+            IPV4);
+
+    assertThat(seen).hasSize(3).startsWith("cp-1 serves", "1");
+    assertThat(Integer.parseInt(seen.getLast())).isBetween(1, 10);
+  }
+
+  @Test
+  void sameFirewallEverywhereMovesNothing() throws IOException {
+    assertThat(
+            run(
+                """
+            cluster 1
+            for n in 1 2 3; do fault $n 'ip saddr != 192.0.2.50 tcp dport 6443 drop; ip protocol icmp drop'; done
+            sleep 20; serves 1; demoted
+            """,
+                IPV4))
+        .containsExactly("cp-1 serves", "demoted: ");
+  }
+
+  @Test
+  void apiServersDoNotSeeTheProbes() throws IOException {
+    assertThat(
+            run(
+                """
+            cluster 1
+            ip netns exec cp-1 bash -c 'echo >/dev/tcp/198.51.100.12/6443'; sleep 10
+            cat /run/cp-?/api.log | grep -c 'failed handshake from .*198.51.100.1'
+            """,
+                SECOND_NETWORK))
+        .as("the control, and of over 150 probes those of an agent that was delayed")
+        .singleElement()
+        .satisfies(count -> assertThat(Integer.parseInt(count)).isBetween(1, 30));
+  }
+
+  @Test
+  void lastNodeAliveKeepsAnswering() throws IOException {
+    assertThat(
+            run(
+                """
+            cluster 1; ip link set port2 down; ip link set port3 down; sleep 15
+            ip -n cp-1 neigh flush all; answers 1
+            """,
+                IPV6))
+        .containsExactly("cp-1 serves");
+  }
+
+  /** The configuration of an older operator is the same as with the field turned off. */
+  @Test
+  void turningItOffEndsTheDemotion() throws IOException {
+    assertThat(
+            run(
+                """
+            cluster 1; fault 1 drop; serves 2
+            configure off
+            await "grep -c -m 1 'higher priority 254' /run/cp-2/log" 1
+            await "ip -all netns exec nft list tables | grep -c -e _muted -e _heard" 0
+            repair 1; serves 1
+            """,
+                IPV4))
+        .containsExactly("cp-2 serves", "cp-1 serves");
+  }
+
+  /** The client uses the first address of the first subnet. */
+  private List<String> run(String script, String... subnets) throws IOException {
+    List<Instance> instances = new ArrayList<>();
+    for (String subnet : subnets) {
+      String nic = subnet.equals(SECOND_NETWORK) ? "eth1" : "eth0";
+      for (int n = 0; n < addresses; n++) {
+        instances.add(
+            new Instance(
+                ip(subnet + (100 + n)),
+                51 + instances.size(),
+                each(
+                    i ->
+                        new Candidate(
+                            "cp-" + i, nic, ip(subnet + (10 + i)), 314 - 60 * i, false))));
+      }
+    }
+    List<Backend> backends = each(i -> new Backend("cp-" + i, ip(IPV4 + (10 + i)), 6443));
+    for (boolean on : List.of(true, false)) {
+      var spec = Specs.with(on ? "" : "failover: {detectPartialFailures: false}");
+      var plan =
+          new EndpointPlan("main", spec, 0, backends, instances, new Allocation(0, Map.of()));
+      for (String node : plan.candidates()) {
+        Files.writeString(
+            directory.resolve(node + (on ? ".on" : ".off")),
+            NodeTexts.config(plan, node, on ? 1 : 2, timing).text());
+      }
+      Files.writeString(directory.resolve("haproxy.cfg"), HaproxyRenderer.render(plan));
+    }
+    DataPlaneImage.onHost(directory, "sh", "-ec", FakeServersTestBase.CERTIFICATES);
+    String start =
+        "REAL_CHECK=1 VIP=%s100 NODES='%s'\n. /check/nodes.sh\n. /check/partial.sh\n"
+            .formatted(subnets[0], String.join(" ", each(Integer::toString)));
+    return DataPlaneImage.nodes(
+        directory,
+        "three-nodes",
+        start + script,
+        DataPlaneImage.CPU_PRIORITY,
+        "--cap-add=NET_BIND_SERVICE");
+  }
+
+  private <T> List<T> each(IntFunction<T> node) {
+    return IntStream.rangeClosed(1, nodes).mapToObj(node).toList();
+  }
+}
