@@ -1,8 +1,9 @@
 /*
- * Part of keepalived's library for LD_PRELOAD. It limits what an endpoint's keepalived says about a virtual IP.
+ * Part of keepalived's library for LD_PRELOAD. It limits what keepalived says about a virtual IP.
  *
- * It drops advertisements and announcements (gratuitous ARP, neighbour advertisements) while the agent keeps renewing
- * the file muted-ADDRESS. nftables sees announcements only from Linux 5.16 on, and a firewall that starts may flush it.
+ * With MAINSTAY_MAY_MUTE, it drops advertisements and announcements (gratuitous ARP, neighbour advertisements) while
+ * the agent keeps renewing the file muted-ADDRESS.
+ * nftables sees announcements only from Linux 5.16 on, and a firewall that starts may flush it.
  *
  * It also spaces announcements out. A holder answers each advertisement of a second holder with one, and ARP inspection
  * shuts a switch port down at about 15 a second. vrrp_garp_interval would also delay those of a failover.
@@ -12,6 +13,7 @@
 #include <arpa/inet.h>
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
+#include <linux/rtnetlink.h>
 #include <netinet/icmp6.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,17 +31,23 @@ enum { MUTE_SECONDS = 10 };
 /* A failover needs six for each address. After those, all addresses together get four a second. */
 enum { BURST = 6, SPACING_MS = 250 };
 
-enum { MAX_ADDRESSES = 8, FORGET_MS = 120000 };
+/* In a large pool the next turn comes late. So half of the burst is spread over the seconds that a deaf node needs. */
+enum { SPREAD_MS = 2000 };
+
+enum { MAX_ADDRESSES = 256, FORGET_MS = 120000 };
 
 static struct budget {
   char address[INET6_ADDRSTRLEN];
-  long long paid_until;
+  long long paid_until, sent;
   /* The last announcement of a series decides where clients go, so it is sent later and not dropped. */
   size_t waiting;
   unsigned char frame[256];
   struct sockaddr_storage to;
   socklen_t to_size;
 } budgets[MAX_ADDRESSES];
+
+/* No announcement waits beyond this time. From then on, the many advertisements of a pool cost nothing here. */
+static long long waiting_until;
 
 static long long now_ms(void) {
   struct timespec t;
@@ -92,10 +100,12 @@ static int spend(struct budget *budget) {
   for (int i = 0; i < MAX_ADDRESSES; i++) {
     cost += budgets[i].address[0] != '\0' && now - budgets[i].paid_until < FORGET_MS ? SPACING_MS : 0;
   }
-  if (budget->paid_until + cost > now + BURST * cost) {
+  long long debt = budget->paid_until + cost - now;
+  if (debt > BURST * cost || (cost > SPREAD_MS && debt > BURST / 2 * cost && now - budget->sent < SPREAD_MS)) {
     return 0;
   }
   budget->paid_until += cost;
+  budget->sent = now;
   return 1;
 }
 
@@ -111,6 +121,7 @@ static int keep(struct budget *budget, const struct msghdr *message) {
   memcpy(&budget->to, message->msg_name, message->msg_namelen);
   budget->to_size = message->msg_namelen;
   budget->waiting = size;
+  waiting_until = now_ms() + FORGET_MS;
   return 1;
 }
 
@@ -124,17 +135,42 @@ static void send_waiting(struct budget *budget) {
   budget->waiting = 0;
 }
 
+/* An address that keepalived adds gets its whole burst, so no failover is delayed. */
+static void note_new_address(const struct iovec *request) {
+  const struct nlmsghdr *header = request->iov_base;
+  const struct ifaddrmsg *added = NLMSG_DATA(header);
+  if (request->iov_len < NLMSG_LENGTH(sizeof *added) || header->nlmsg_type != RTM_NEWADDR) {
+    return;
+  }
+  char address[INET6_ADDRSTRLEN];
+  int left = (int)IFA_PAYLOAD(header);
+  for (const struct rtattr *one = IFA_RTA(added); RTA_OK(one, left); one = RTA_NEXT(one, left)) {
+    if (one->rta_type == IFA_LOCAL && inet_ntop(added->ifa_family, RTA_DATA(one), address, sizeof address) != NULL) {
+      budget_of(address)->paid_until = now_ms();
+    }
+  }
+}
+
 int hold_back(int fd, const struct msghdr *message) {
   char address[INET6_ADDRSTRLEN];
-  if (message->msg_name == NULL || getenv("MAINSTAY_LIMIT_ANNOUNCEMENTS") == NULL || !virtual_ip(fd, message, address)) {
+  const struct sockaddr *to = message->msg_name;
+  if (to == NULL || message->msg_iovlen == 0) {
+    return 0;
+  }
+  if (to->sa_family == AF_NETLINK) {
+    note_new_address(message->msg_iov);
+    return 0;
+  }
+  int announces = to->sa_family == AF_PACKET, may_mute = getenv("MAINSTAY_MAY_MUTE") != NULL;
+  if (!(announces || may_mute || now_ms() < waiting_until) || !virtual_ip(fd, message, address)) {
     return 0;
   }
   struct budget *budget = budget_of(address);
-  if (is_muted(address)) {
+  if (may_mute && is_muted(address)) {
     budget->waiting = 0;
     return 1;
   }
-  if (((const struct sockaddr *)message->msg_name)->sa_family == AF_PACKET) {
+  if (announces) {
     budget->waiting = 0;
     return !spend(budget) && keep(budget, message);
   }

@@ -70,7 +70,7 @@ rm -f "$AWAITS" "$FREE"
 
 export MAINSTAY_RENEW="$ACTIVE" # only from here on, because until now another program may have had the addresses
 export MAINSTAY_REPEAT_ADVERTISEMENTS=1 # see repeat.c; a pool has too many instances for that
-export MAINSTAY_LIMIT_ANNOUNCEMENTS=1   # see announce.c
+export MAINSTAY_MAY_MUTE=1              # see announce.c
 # The check runs longer than its interval on purpose, and keepalived would say so every second.
 exec 2> >(exec grep --text --line-buffered -v -F 'check_load_balancer is already running' >&2)
 exec_keepalived

@@ -28,6 +28,7 @@ final class NetworkJudge {
   private final Map<IpAddress, Long> heldSince = new HashMap<>();
   private final Map<IpAddress, Long> contestedAt = new HashMap<>();
   private Set<IpAddress> unsettled = Set.of();
+  private Set<IpAddress> silentPeers = Set.of();
   private Standing standing;
   private long closedUntil = Long.MIN_VALUE;
   private long fullUntil = Long.MIN_VALUE;
@@ -134,18 +135,24 @@ final class NetworkJudge {
         standing,
         muted,
         muted.stream().filter(contestedAt::containsKey).collect(Collectors.toSet()),
-        reclaimed(role, muted),
+        reclaimed(role, muted, view),
         brokenPeers(diagnosis, now),
         Stream.concat(Stream.of(view), round.others().stream())
             .anyMatch(w -> !w.peers().values().stream().allMatch(Reach::works)));
   }
 
-  private Set<IpAddress> reclaimed(Role role, Set<IpAddress> muted) {
+  /** A peer that returns may have had clients on its side of a partition, and yields silently. */
+  private Set<IpAddress> reclaimed(Role role, Set<IpAddress> muted, Witness view) {
+    boolean returned = silentPeers.stream().anyMatch(peer -> view.reach(peer) != Reach.SILENT);
+    silentPeers =
+        samples.keySet().stream()
+            .filter(peer -> view.reach(peer) == Reach.SILENT)
+            .collect(Collectors.toSet());
     Set<IpAddress> before = unsettled;
     unsettled =
         Stream.concat(muted.stream(), role.contested().stream()).collect(Collectors.toSet());
     return role.held().stream()
-        .filter(ip -> before.contains(ip) && !unsettled.contains(ip))
+        .filter(ip -> (returned || before.contains(ip)) && !unsettled.contains(ip))
         .collect(Collectors.toSet());
   }
 

@@ -110,6 +110,19 @@ class NetworkJudgeTest {
   }
 
   @Test
+  void holderAnnouncesOnceWhenAPeerReturns() {
+    cause("dead", 2);
+    network.run(15);
+    network.nodes.get(2).dead = false;
+
+    network.run(1);
+    assertThat(network.nodes.getFirst().decision.reclaimed())
+        .containsExactly(SimulatedNetwork.ADDRESS);
+    network.run(1);
+    assertThat(network.nodes.getFirst().decision.reclaimed()).isEmpty();
+  }
+
+  @Test
   void peersReportADeafNode() {
     cause("deaf", 0);
     network.run(15);

@@ -15,13 +15,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real keepalived and agent of a pool on three nodes. All addresses prefer cp-1. */
 @Tag("whole")
 class PoolDeafNodeTest extends ImageTestBase {
-  private static final int ADDRESSES = 4;
+  private int addresses = 4;
+
+  /** Slower than the default, so that a busy machine moves nothing. */
+  private int intervalMillis = 300;
 
   @ParameterizedTest
   @CsvSource({"192.0.2., firewall", "192.0.2., interface", "2001:db8::, firewall"})
@@ -66,6 +70,14 @@ class PoolDeafNodeTest extends ImageTestBase {
     assertThat(run(prefix, script)).containsExactly("answered");
   }
 
+  @Test
+  void manyAddressesWithTheFastestProfileCauseNoFloodOfArp() throws IOException {
+    addresses = 32;
+    intervalMillis = 50;
+
+    deafStandbyWithdraws("192.0.2.", "1 2", 2, "cp-1");
+  }
+
   @ParameterizedTest
   @CsvSource({"192.0.2.", "2001:db8::"})
   void sharedFirewallAndDeadPeersMoveNothing(String prefix) throws IOException {
@@ -90,21 +102,24 @@ class PoolDeafNodeTest extends ImageTestBase {
             .map(i -> new Seat("cp-" + i, "eth0", IpAddress.of(prefix + "1" + i)))
             .toList();
     List<Instance> instances =
-        IntStream.range(0, ADDRESSES)
-            .mapToObj(i -> new Instance(IpAddress.of(prefix + "20" + i), 60 + 3 * i, seats))
+        IntStream.range(0, addresses)
+            .mapToObj(i -> new Instance(IpAddress.of(prefix + (200 + i)), 60 + 3 * i, seats))
             .toList();
     List<Use> uses =
         instances.stream()
             .map(one -> new Use(one.address(), List.of(ServicePort.of("80/TCP")), List.of()))
             .toList();
-    // Slower than the default, so that a busy machine moves nothing.
     var config =
         new PoolConfig(
-            new PoolSlot(0), 300, seats.stream().map(Seat::node).toList(), instances, uses);
+            new PoolSlot(0),
+            intervalMillis,
+            seats.stream().map(Seat::node).toList(),
+            instances,
+            uses);
     Files.writeString(directory.resolve("pool.conf"), config.text());
     String start =
         "PREFIX=%s ADDRESSES=%d; . /check/nodes.sh; . /check/pool.sh; . /check/pool-faults.sh\n"
-            .formatted(prefix, ADDRESSES);
+            .formatted(prefix, addresses);
     return DataPlaneImage.nodes(
         directory, "three-nodes", start + script, DataPlaneImage.CPU_PRIORITY);
   }
