@@ -28,7 +28,7 @@ record Diagnosis(int majority, Witness own, List<Witness> others) {
    * @param unserved whether its own API server is not ready, and no other one answers at all
    * @param contested whether another machine answers for a virtual IP that it has too
    * @param portClosed whether its port has lately refused its own handshakes
-   * @param portFull whether its API server has lately dropped them, as a frozen one does in the end
+   * @param portFull whether it has lately dropped them, as an overloaded or frozen program does
    */
   record Self(boolean unserved, boolean contested, boolean portClosed, boolean portFull) {}
 
@@ -46,7 +46,9 @@ record Diagnosis(int majority, Witness own, List<Witness> others) {
   }
 
   Optional<Symptom> ofPeer(IpAddress peer, boolean known) {
-    return witnessed(peer, HALF_WORKING, known);
+    boolean full =
+        others.stream().anyMatch(w -> w.source().equals(peer) && w.fitness() == Fitness.FULL);
+    return full ? Optional.empty() : witnessed(peer, HALF_WORKING, known);
   }
 
   private Optional<Symptom> witnessed(IpAddress node, Set<Reach> faults, boolean known) {
@@ -58,7 +60,7 @@ record Diagnosis(int majority, Witness own, List<Witness> others) {
     // The majority is gone when a second node dies, but the first one is still broken.
     boolean lasts =
         known && all.stream().noneMatch(w -> w.reach(node).works() && !accusers.contains(w));
-    List<Witness> fit = accusers.stream().filter(w -> w.fitness() != Fitness.UNFIT).toList();
+    List<Witness> fit = accusers.stream().filter(w -> w.fitness().couldServe()).toList();
     long agreeing =
         fit.stream()
             .filter(

@@ -113,7 +113,8 @@ final class NetworkJudge {
     Map<IpAddress, Reach> reach = new HashMap<>();
     samples.forEach((peer, last) -> reach.put(peer, Reach.of(last)));
     boolean fit = role.takesPart() && !standing.isBroken();
-    var view = new Witness(network.source(), fit ? round.fitness() : Fitness.UNFIT, reach);
+    Fitness fitness = !fit ? Fitness.UNFIT : now < fullUntil ? Fitness.FULL : round.fitness();
+    var view = new Witness(network.source(), fitness, reach);
     var diagnosis = new Diagnosis(network.majority(), view, round.others());
     var self =
         new Diagnosis.Self(

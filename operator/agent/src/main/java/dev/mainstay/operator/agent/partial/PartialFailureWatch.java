@@ -208,9 +208,12 @@ public final class PartialFailureWatch {
     int port = now.config().head().ports().client();
     for (int i = judge(network).handshakes(); i > 0; i--) {
       network.peers().forEach(peer -> probes.start(network.source(), peer, port));
+      if (i % 2 == 0) {
+        probes.start(network.source(), network.source(), port);
+      }
     }
-    probes.start(network.source(), network.source(), port);
-    if (doubtful) {
+    // Only with the redirect does another program answer on the virtual IP.
+    if (doubtful && now.config().head().ports().redirected().isPresent()) {
       role(network, now).held().stream()
           .limit(1)
           .forEach(ip -> probes.start(network.source(), ip, port));

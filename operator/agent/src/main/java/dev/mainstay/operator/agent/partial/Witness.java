@@ -19,10 +19,16 @@ record Witness(IpAddress source, Fitness fitness, Map<IpAddress, Reach> peers) {
   /** Whether clients would be better off with this node. */
   enum Fitness {
     UNFIT,
+    /** Its port drops its own handshakes too, so a full backlog explains the others' losses. */
+    FULL,
     /** It could hold the addresses, and its load balancers consider an API server up. */
     FIT,
     /** An API server has also just passed its own checks, and quickly. */
-    PROVEN
+    PROVEN;
+
+    boolean couldServe() {
+      return this == FIT || this == PROVEN;
+    }
   }
 
   Witness {

@@ -52,7 +52,14 @@ class NetworkJudgeTest {
   }
 
   @ParameterizedTest(name = "{0} on node {1}")
-  @CsvSource({"API server down, 0", "wrong, 1", "dead, 1", "no agent, 1", "slightly lossy, 0"})
+  @CsvSource({
+    "API server down, 0",
+    "backlog full, 0",
+    "wrong, 1",
+    "dead, 1",
+    "no agent, 1",
+    "slightly lossy, 0"
+  })
   void harmlessFaultMovesNothing(String fault, int node) {
     cause(fault, node);
 
@@ -221,6 +228,7 @@ class NetworkJudgeTest {
       case "cut off" -> node.cutOff = true;
       case "mtu" -> node.smallMtu = true;
       case "API server down" -> node.apiServerDown = true;
+      case "backlog full" -> node.backlogFull = true;
       case "wrong" -> node.wrong = true;
       case "dead" -> node.dead = true;
       case "no agent" -> node.withoutAgent = true;

@@ -52,6 +52,7 @@ final class SimulatedNetwork {
     boolean withoutAgent;
     boolean firewalled;
     boolean rejects;
+    boolean backlogFull;
     boolean apiServerDown;
     boolean smallMtu;
     boolean cutOff;
@@ -118,7 +119,8 @@ final class SimulatedNetwork {
 
     private Sample probe(Member peer) {
       int sent = judge.handshakes();
-      double chance = peer.firewalled || (wrong && peer.number == 0) ? 0 : roundTrip(peer);
+      double chance =
+          peer.firewalled || peer.backlogFull || (wrong && peer.number == 0) ? 0 : roundTrip(peer);
       int answered = (int) random.doubles(sent).filter(draw -> draw < chance).count();
       int refused = peer.rejects || peer.apiServerDown ? answered : 0;
       // TCP makes three attempts within the timeout.
@@ -155,7 +157,9 @@ final class SimulatedNetwork {
           new Round(
               millis,
               samples,
-              apiServerDown ? new Tally(0, 1, 0) : new Tally(1, 0, 0),
+              apiServerDown
+                  ? new Tally(0, 1, 0)
+                  : backlogFull ? new Tally(0, 0, 1) : new Tally(1, 0, 0),
               told.values().stream().map(Map.Entry::getValue).toList(),
               isServed() ? Fitness.PROVEN : Fitness.FIT,
               millis - servedAt >= 4000,
