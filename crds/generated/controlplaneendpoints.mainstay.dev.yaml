@@ -59,7 +59,6 @@ spec:
                 default:
                   profile: Balanced
                   preempt: false
-                  detectPartialFailures: true
                 description: When and how fast another node takes a virtual IP.
                 properties:
                   detectPartialFailures:

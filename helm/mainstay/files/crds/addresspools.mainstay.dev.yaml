@@ -64,7 +64,6 @@ spec:
               failover:
                 default:
                   profile: Balanced
-                  detectPartialFailures: true
                 description: How fast another node takes an address.
                 properties:
                   detectPartialFailures:

@@ -109,6 +109,7 @@ public record AddressPoolSpec(
   }
 
   /** How fast another node takes an address. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failover(
       @Default("Balanced")
           @JsonPropertyDescription(
@@ -118,15 +119,19 @@ public record AddressPoolSpec(
       @Default("true")
           @JsonPropertyDescription(
               "Whether a node leaves its addresses to the others while it receives no packet from them, although they are on the network.")
-          Boolean detectPartialFailures) {
+          @Nullable Boolean detectPartialFailures) {
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
-      detectPartialFailures = detectPartialFailures == null || detectPartialFailures;
     }
 
     /** With the detection of partial failures. */
     public Failover(Profile profile) {
-      this(profile, true);
+      this(profile, null);
+    }
+
+    /** With the default. The field itself stays absent, so that an older CRD accepts the object. */
+    public boolean detectsPartialFailures() {
+      return detectPartialFailures == null || detectPartialFailures;
     }
   }
 

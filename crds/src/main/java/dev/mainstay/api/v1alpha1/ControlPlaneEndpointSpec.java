@@ -190,6 +190,7 @@ public record ControlPlaneEndpointSpec(
   }
 
   /** When and how fast another node takes a virtual IP. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failover(
       @Default("Balanced")
           @JsonPropertyDescription(
@@ -207,16 +208,20 @@ public record ControlPlaneEndpointSpec(
               "Whether a node that still runs but cannot serve clients, for example behind a firewall,"
                   + " leaves the virtual IPs to the others. Needs three nodes and the provider"
                   + " HAProxyKeepalived: docs/partial-failures.md.")
-          Boolean detectPartialFailures) {
+          @Nullable Boolean detectPartialFailures) {
     static final Failover DEFAULT = new Failover(Profile.Balanced, false);
 
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
-      detectPartialFailures = detectPartialFailures == null || detectPartialFailures;
     }
 
     public Failover(Profile profile, boolean preempt) {
-      this(profile, preempt, true);
+      this(profile, preempt, null);
+    }
+
+    /** With the default. The field itself stays absent, so that an older CRD accepts the object. */
+    public boolean detectsPartialFailures() {
+      return detectPartialFailures == null || detectPartialFailures;
     }
   }
 

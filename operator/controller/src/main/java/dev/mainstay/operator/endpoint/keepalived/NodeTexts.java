@@ -41,6 +41,6 @@ public final class NodeTexts {
             plan, node, generation, timing.takeoverMillis(), KeepalivedInstances.LIFETIME_SECONDS),
         List.of(slot.healthPortA(), slot.healthPortB()),
         KeepalivedInstances.of(plan.instances(), node, slot, timing),
-        plan.spec().failover().detectPartialFailures());
+        plan.spec().failover().detectsPartialFailures());
   }
 }

@@ -72,7 +72,7 @@ public final class ConfigPlanner {
         uses,
         NodeStates.NONE,
         capacity.claimed(),
-        capacity.pool().spec().failover().detectPartialFailures());
+        capacity.pool().spec().failover().detectsPartialFailures());
   }
 
   /**
