@@ -66,7 +66,7 @@ public record ActionExecutor(Host machine) {
 
   /** arping can wait only for whole seconds between two packets, so we call it several times. */
   private void announce(IpAddress address, String nic) throws IOException {
-    for (int i = 0; i < ANNOUNCEMENTS && !machine.files().isMuted(address); i++) {
+    for (int i = 0; i < ANNOUNCEMENTS && !machine.files().isMuted(address, machine.time()); i++) {
       if (i > 0) {
         machine.time().sleep(PAUSE_MILLIS);
       }

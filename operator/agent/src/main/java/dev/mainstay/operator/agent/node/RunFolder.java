@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -248,9 +249,10 @@ public final class RunFolder {
     }
   }
 
-  public boolean isMuted(IpAddress address) {
-    return Math.abs(System.currentTimeMillis() - muteFile(address).toFile().lastModified())
-        < MUTE_SECONDS * 1000;
+  public boolean isMuted(IpAddress address, Time time) {
+    long written = muteFile(address).toFile().lastModified();
+    return written != 0
+        && Math.abs(Instant.parse(time.now()).toEpochMilli() - written) < MUTE_SECONDS * 1000;
   }
 
   private Path muteFile(IpAddress address) {

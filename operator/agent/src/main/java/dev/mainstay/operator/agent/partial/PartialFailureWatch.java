@@ -16,9 +16,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -98,8 +96,12 @@ public final class PartialFailureWatch {
         .collect(Collectors.toSet());
   }
 
-  /** Ends only with an exception. The node is no witness then. */
-  public void run() throws IOException {
+  /**
+   * Ends only with an exception. The node is no witness then.
+   *
+   * @param untilBeat milliseconds until the agent's next round
+   */
+  public void run(LongSupplier untilBeat) throws IOException {
     var rules = new FaultRules(machine);
     var demotions = new Demotions(machine, rules, threads);
     try (var probes = new HalfOpenProbes(machine.time())) {
@@ -112,8 +114,7 @@ public final class PartialFailureWatch {
         }
         long left = begun + ROUND_MILLIS - machine.time().millis();
         // Work that begins together with the agent's round costs less CPU time.
-        long untilBeat = PollPhase.AGENT.after(Instant.now()).toMillis();
-        machine.time().sleep(isDoubtful() ? Math.max(0, left) : untilBeat);
+        machine.time().sleep(isDoubtful() ? Math.max(0, left) : untilBeat.getAsLong());
       }
     } finally {
       decisions = Map.of();

@@ -115,7 +115,8 @@ public final class AgentMain {
     workers.start("wake-up", deadConnections::wakeClients);
     workers.start("backends", deadConnections::watchBackends);
     workers.start("exclusions", deadConnections::watchExclusions);
-    workers.start("partial-failures", deadConnections.partialFailures()::run);
+    workers.start(
+        "partial-failures", () -> deadConnections.partialFailures().run(clock::untilNextRound));
     while (true) {
       pause();
       round();
