@@ -34,7 +34,12 @@ public final class RestoreScript {
           "10-restore.sh",
           "11-rejoin.sh",
           "12-undo.sh",
-          "13-main.sh");
+          "13-copy-checks.sh",
+          "14-copy.sh",
+          "15-read.sh",
+          "16-export-rules.sh",
+          "17-export.sh",
+          "18-main.sh");
 
   private RestoreScript() {}
 

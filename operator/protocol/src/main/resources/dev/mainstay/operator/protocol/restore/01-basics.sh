@@ -50,6 +50,12 @@ Usage: $SELF [COMMAND]
   undo STAMP          Put member.before-STAMP or member.undone-STAMP back, at any time.
   etcdctl ARGUMENTS   Run etcdctl against this node's member.
 
+To get deleted objects back while the cluster runs on (these two change nothing in it):
+  read NAME|PATH -- ARGUMENTS   Run kubectl against a backup, such as: get secrets -n shop
+  export NAME|PATH NAMESPACE    Write a namespace's objects as files for "kubectl create". Needs jq.
+      --output-dir DIRECTORY    A new directory for them, by default ./NAMESPACE-NAME.
+  --encryption-config FILE      For both: decrypt with this configuration instead of the node's.
+
 Options of now and rebuild:
   --yes               Do not ask for the cluster's name.
   --gone=ADDRESS      Do not check this former member: another machine has its address.
@@ -58,6 +64,7 @@ Variables:
   KUBERNETES_DIR      kubeadm's folder, if it is not /etc/kubernetes.
   ETCD_IMAGE          An image with etcd's tools, if neither this node nor etcd's image has them.
   ETCD_MEMBERS        All members as "NAME=PEER_URL ...", if Mainstay's files on this node lack them.
+  COPY_DIR            Where read and export unpack the backup, if not beside the backups.
 
 Old data is never deleted. If a command is interrupted, run it again.
 TEXT

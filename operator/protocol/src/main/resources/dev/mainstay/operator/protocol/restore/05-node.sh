@@ -53,12 +53,16 @@ read_node() {
   staging=$data/mainstay-restore
 }
 
-# Takes the lock too, which ends with the process.
-prepare_change() {
+require_programs() {
   local program
-  for program in awk df du flock grep od sed sha256sum stat sync timeout; do
+  for program; do
     command -v "$program" >/dev/null || fail "this node lacks the program $program." "Install it."
   done
+}
+
+# Takes the lock too, which ends with the process.
+prepare_change() {
+  require_programs awk df du flock grep od sed sha256sum stat sync timeout
   [[ ! -d $KUBERNETES_DIR || -w $KUBERNETES_DIR && -r $HERE ]] ||
     fail "you may not change $KUBERNETES_DIR." "Run this command as root."
   if [[ -d $KUBERNETES_DIR ]]; then

@@ -86,7 +86,8 @@ advise() {
     say "etcd does not run here. Run $SELF on the other nodes too: they may have a quorum."
   fi
   if [[ -n $hosts ]]; then
-    say "etcd has a quorum at ${hosts//$'\n'/, }. Restore a backup only if its data is wrong or lost."
+    say "etcd has a quorum at ${hosts//$'\n'/, }. Restore a backup only if its data is wrong or lost." \
+      "To get deleted objects back without a restore: $SELF export NAME NAMESPACE"
     [[ -f $LIVE/etcd.yaml ]] ||
       say "This node is stopped. After a restore there, it needs \"rejoin\"; otherwise \"start\"."
     return

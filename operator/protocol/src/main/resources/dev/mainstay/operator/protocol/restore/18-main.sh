@@ -9,7 +9,7 @@ main() {
       (($# == 0)) || fail "$command takes no arguments." "See: $SELF help"
       "command_$command"
       ;;
-    stop | now | rebuild | rejoin | undo | etcdctl) "command_$command" "$@" ;;
+    stop | now | rebuild | rejoin | undo | etcdctl | read | export) "command_$command" "$@" ;;
     help | -h | --help) usage ;;
     *) fail "unknown command \"$command\"." "See: $SELF help" ;;
   esac

@@ -1,0 +1,127 @@
+
+# --- What "restore export" does with each object ---
+#
+# Prints a program for jq 1.6 or newer. It gets $volumes and $services of the namespace, and
+# $keep_status for a kind whose status is written by users. It prints these lines:
+#   file PATH     followed by the object. kubectl creates the files in the order of their names
+#   left TEXT     what is left out, and why
+#   note TEXT     what the reader must know
+#   before TEXT   a command to run before "kubectl create"; FILE stands for the last file
+#   after TEXT    the same for afterwards
+export_rules() {
+  cat <<'JQ'
+def group: .apiVersion | split("/")[:-1] | join("");
+def id: [.kind, (group | select(. != ""))] | join(".");
+def title: "\(id) \(.metadata.name)";
+def line($type): $type + " " + gsub("[^ -~]"; "?");
+def controller: [.metadata.ownerReferences[]? | select(.controller) | .kind][0];
+def is_token: id == "Secret" and .type == "kubernetes.io/service-account-token";
+def is_default_account: id == "ServiceAccount" and .metadata.name == "default";
+def has_selector: .metadata.name as $name | any($services[]; .metadata.name == $name and .spec.selector != null);
+def retained_volume: .metadata.uid as $uid
+  | [$volumes[] | select(.spec.claimRef.uid == $uid and .spec.persistentVolumeReclaimPolicy == "Retain")][0];
+def drop_annotations($pattern):
+  if .metadata.annotations then .metadata.annotations |= with_entries(select(.key | test($pattern) | not)) else . end;
+
+# A controller would make a Secret or a claim again too, but with another password or without the data.
+def why_left_out:
+  if id == "Namespace" or (id == "PersistentVolumeClaim" and controller != "Pod") then null
+  elif .metadata.deletionTimestamp then "it was being deleted"
+  elif id == "Job.batch" then "it would run again"
+  elif id == "Pod" and (.status.phase == "Succeeded" or .status.phase == "Failed") then "it had finished"
+  elif controller and id != "Secret" then "it belongs to its \(controller), whose controller makes it again"
+  elif id == "Lease.coordination.k8s.io" then "its holder makes it again"
+  elif is_default_account or (id == "ConfigMap" and .metadata.name == "kube-root-ca.crt")
+    or (id == "Endpoints" and has_selector) then "Kubernetes makes it again"
+  else null end;
+
+# What pods need comes before them, and claims come before the StatefulSet that would make empty ones.
+# A LimitRange may refuse older claims and pods. A new quota refuses everything until it is counted.
+# Kubernetes deletes a token whose account is still missing.
+def rank:
+  if is_token then 80 else {
+    "Namespace": 10, "ServiceAccount": 20, "Secret": 20, "ConfigMap": 20, "PersistentVolumeClaim": 20,
+    "Role.rbac.authorization.k8s.io": 20, "NetworkPolicy.networking.k8s.io": 20,
+    "RoleBinding.rbac.authorization.k8s.io": 30, "Service": 30, "Pod": 40, "LimitRange": 50,
+    "Deployment.apps": 70, "StatefulSet.apps": 70, "DaemonSet.apps": 70, "ReplicaSet.apps": 70,
+    "ReplicationController": 70, "CronJob.batch": 70, "ResourceQuota": 90
+  }[id] // 60 end;
+
+# New objects get new UIDs, so an old owner reference would have the object deleted.
+def cleaned:
+  if id == "Namespace" then del(.spec)
+  elif id == "Service" and .spec.clusterIP != "None" then del(.spec.clusterIP, .spec.clusterIPs)
+  elif is_token then del(.data.token, .data["ca.crt"]) | drop_annotations("^kubernetes.io/service-account.uid$")
+  elif id == "Pod" then
+    del(.spec.ephemeralContainers, .spec.priority, .spec.preemptionPolicy, .spec.overhead)
+    | if any(.metadata.managedFields[]?; .fieldsV1["f:spec"]["f:nodeName"]) then . else del(.spec.nodeName) end
+  elif id == "Job.batch" and .spec.manualSelector != true then
+    del(.spec.selector, ((.metadata, .spec.template.metadata).labels | .["controller-uid", "batch.kubernetes.io/controller-uid"]))
+  elif id == "PersistentVolume" then del(.spec.claimRef.uid, .spec.claimRef.resourceVersion)
+  elif id == "PersistentVolumeClaim" then
+    drop_annotations("^pv.kubernetes.io/|^volume.(beta.)?kubernetes.io/(selected-node|storage-provisioner)$")
+    | if retained_volume then .spec.volumeName = retained_volume.metadata.name | del(.spec.dataSource, .spec.dataSourceRef)
+      elif .status.phase != "Pending" then del(.spec.volumeName, .spec.dataSource, .spec.dataSourceRef)
+      else . end
+  else . end
+  | .metadata |= ({name, namespace, labels, annotations} | with_entries(select(.value | length > 0)))
+  | if $keep_status then . else del(.status) end;
+
+def file($prefix): "file " + $prefix + ("\(.kind | ascii_downcase)_\(.metadata.name)" | gsub("[^A-Za-z0-9._-]"; "_"))[:200], cleaned;
+
+# The tests keep the patch from taking a volume that is in use, or that another claim has used since.
+def bind_again:
+  [{op: "test", path: "/status/phase", value: "Released"},
+   {op: "test", path: "/spec/claimRef/uid", value: .spec.claimRef.uid},
+   {op: "replace", path: "/spec/claimRef", value: (.spec.claimRef | {apiVersion, kind, namespace, name})}] as $patch
+  | file("cluster/"),
+    ("if kubectl get -f FILE 2>/dev/null; then kubectl patch -f FILE --type json -p \($patch | tojson | @sh); else kubectl create -f FILE; fi"
+      | line("before"));
+
+def notes:
+  if id == "PersistentVolumeClaim" and retained_volume then
+    "the commands bind it to its retained volume \(retained_volume.metadata.name) again."
+  elif id == "PersistentVolumeClaim" and .status.phase != "Pending" then
+    "its volume \(.spec.volumeName) was not retained, and A BACKUP OF ETCD DOES NOT HAVE THE DATA. The claim asks for a new, empty volume."
+  elif is_token then "it gets a new token. Give that to the clients of the old one."
+  elif id == "Service" then
+    ([.spec.ports[]?.nodePort, .spec.healthCheckNodePort | values | tostring] | select(length > 0)
+      | "it asks for its old node ports (\(join(", "))). If one is taken now, remove it from the file."),
+    (.status.loadBalancer.ingress[]? | "it had the address \(.ip // .hostname), and may get another one.")
+  else empty end,
+  (select((9007199254740993 | tostring) != "9007199254740993" and any(.. | numbers; . > 9007199254740991 or . < -9007199254740991))
+    | "jq before 1.7 rounds its numbers of 16 or more digits. Compare them with \"restore read\".");
+
+def settings_of_default_account:
+  select(is_default_account and (cleaned | del(.apiVersion, .kind, .secrets, .metadata.name, .metadata.namespace)) != {metadata: {}})
+  | "after kubectl patch -f FILE --type merge --patch-file FILE",
+    "note \(title): the last command restores its settings. Restart the pods that need them, such as for imagePullSecrets.";
+
+if id == "CustomResourceDefinition.apiextensions.k8s.io" then
+  file("cluster/"),
+  "before kubectl get -f FILE 2>/dev/null || { kubectl create -f FILE && sleep 2 && kubectl wait --for condition=Established -f FILE; }"
+elif why_left_out then
+  file("left-out/"), ("\(title): \(why_left_out)" | line("left")), settings_of_default_account
+else
+  file("\(rank)-"), ("\(title): \(notes)" | line("note")),
+  (select(id == "PersistentVolumeClaim") | retained_volume | values | bind_again)
+end
+JQ
+}
+
+# write_objects DIRECTORY KEEP_STATUS applies the rules to the objects on its input. It collects the
+# lines of each type in DIRECTORY/work. A file whose name is taken gets a number.
+write_objects() {
+  jq -r --argjson keep_status "$2" --slurpfile volumes "$1/work/volumes" --slurpfile services "$1/work/services" \
+    "$(export_rules)" | to=$1/ awk '
+    /^file / {
+      close(path)
+      file = $2 ".json"
+      for (n = 2; (getline ignored <(path = ENVIRON["to"] file)) >= 0; n++) { close(path); file = $2 "_" n ".json" }
+      close(path)
+      next
+    }
+    /^(before|after) / { gsub(/ FILE/, " " file) }
+    /^[a-z]/ { print substr($0, length($1) + 2) >>(ENVIRON["to"] "work/" $1); next }
+    { print >path }'
+}
