@@ -73,11 +73,12 @@ open() {
   [ "$(ip netns exec "$1" ss -Htn state established dst "[$vip]:6443" | wc -l)" = "$2" ]
 }
 
-# connect HOST NUMBER
+# connect HOST NUMBER. Thousands of handshakes take half a minute beside other tests, and listing
+# the sockets meanwhile would slow them down.
 connect() {
   # shellcheck disable=SC2016 # the inner shell expands it
-  ip netns exec "$1" bash -c 'for ((i = 0; i < $0; i++)); do exec {fd}<>"/dev/tcp/$1/6443"; done
-    sleep 600' "$2" "$vip" >/dev/null &
+  read -r -t 120 _ < <(ip netns exec "$1" bash -c 'for ((i = 0; i < $0; i++)); do exec {fd}<>"/dev/tcp/$1/6443"; done
+    echo; sleep 600' "$2" "$vip")
   eventually open "$1" "$2" || echo "$1 cannot connect"
 }
 
