@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 
 /**
  * Texts for nftables that a node needs only during a fault. Each replaces its tables, or removes
- * them if there are no addresses.
+ * them if there are no addresses. Sets use {@code typeof}: the nft of Debian 12 crashes when it
+ * lists a set that ours has declared with {@code type}.
  */
 record FaultTables(PortSlot slot) {
   ConfigWord heardTable() {
@@ -39,9 +40,9 @@ record FaultTables(PortSlot slot) {
         !peers.isEmpty(),
         file -> {
           file.line(
-              word("set heard { type"),
-              NftFamily.addressType(family),
-              word("; flags dynamic, timeout; size 64; timeout 3s; }"));
+              word("set heard { typeof"),
+              ip,
+              word("saddr; flags dynamic, timeout; size 64; timeout 3s; }"));
           file.block(
               () -> {
                 file.line(word("type filter hook input priority 300; policy accept;"));
@@ -93,8 +94,8 @@ record FaultTables(PortSlot slot) {
           file.block(
               () -> {
                 file.line(
-                    word("type"),
-                    NftFamily.addressType(family),
+                    word("typeof"),
+                    sender,
                     word("; flags timeout; timeout"),
                     ConfigWord.seconds(RunFolder.MUTE_SECONDS));
                 file.block(
