@@ -49,11 +49,10 @@ public final class DrainWatch {
   public List<Backend> step(LeavingNodes leaving, ExcludedNodes excluded, BackendStates states) {
     AgentConfig active = machine.files().active();
     boolean anotherServes =
-        states.all().stream()
-            .filter(states::isUp)
-            .map(Backend::name)
-            .anyMatch(
-                name -> !leaving.drained().contains(name) && !excluded.names().contains(name));
+        anyServes(
+            states.all().stream().filter(b -> !leaving.drained().contains(b.name())).toList(),
+            excluded,
+            states);
     List<Backend> rest = new ArrayList<>(states.all());
     Set<String> out = new TreeSet<>(states.all().isEmpty() ? Set.of() : leaving.drained());
     for (Backend backend : states.all()) {
@@ -93,11 +92,16 @@ public final class DrainWatch {
             .toList();
     if (rest.equals(usable)
         || excluded.names().contains(machine.files().active().node())
-        || rest.stream().noneMatch(b -> states.isUp(b) && !excluded.names().contains(b.name()))) {
+        || !anyServes(rest, excluded, states)) {
       return usable;
     }
     usable.stream().filter(backend -> !rest.contains(backend)).forEach(loadBalancers::drain);
     return rest;
+  }
+
+  private static boolean anyServes(
+      List<Backend> servers, ExcludedNodes excluded, BackendStates states) {
+    return servers.stream().anyMatch(b -> states.isUp(b) && !excluded.names().contains(b.name()));
   }
 
   /** Returns whether kube-vip has had the time to withdraw this node's routes. */

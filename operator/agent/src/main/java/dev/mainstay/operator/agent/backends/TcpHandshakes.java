@@ -4,32 +4,20 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.StandardSocketOptions;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import org.jspecify.annotations.Nullable;
 
 /** Handshakes over real sockets. For one thread. */
 final class TcpHandshakes implements Handshakes {
-  private final Selector selector = Selector.open();
+  private final PendingConnects connects = new PendingConnects();
   private Result result = Result.SILENT;
 
   TcpHandshakes() throws IOException {}
 
   @Override
   public void start(InetSocketAddress to) throws IOException {
-    SocketChannel channel = SocketChannel.open();
     try {
-      channel.configureBlocking(false);
-      channel.setOption(StandardSocketOptions.SO_LINGER, 0); // leaves no TIME_WAIT behind
-      channel.register(selector, SelectionKey.OP_CONNECT);
-      if (channel.connect(to)) {
-        result = Result.ACCEPTED;
-      }
-    } catch (IOException e) {
-      channel.close();
-      failed(e);
+      connects.connect(connects.open(), to, this::ended);
     } catch (UnsupportedAddressTypeException e) {
       throw new IOException("this node has no IPv6", e);
     }
@@ -38,41 +26,23 @@ final class TcpHandshakes implements Handshakes {
   @Override
   public Result await(long millis) throws IOException {
     if (result == Result.SILENT) {
-      selector.select(millis);
-      // If this process was delayed, answers may have arrived since.
-      selector.selectNow();
-      for (SelectionKey key : selector.selectedKeys()) {
-        finish((SocketChannel) key.channel());
-      }
-      selector.selectedKeys().clear();
+      connects.await(millis);
     }
     return result;
   }
 
-  private void finish(SocketChannel channel) throws IOException {
-    try {
-      if (channel.finishConnect()) {
-        result = Result.ACCEPTED;
-      }
-    } catch (IOException e) {
-      failed(e);
-    }
-  }
-
-  private void failed(IOException e) throws IOException {
-    if (e instanceof ConnectException) {
+  private void ended(@Nullable IOException failure) throws IOException {
+    if (failure == null) {
+      result = Result.ACCEPTED;
+    } else if (failure instanceof ConnectException) {
       result = result == Result.SILENT ? Result.REFUSED : result;
-    } else if (!(e instanceof NoRouteToHostException)) { // ARP or a router got no answer
-      throw e;
+    } else if (!(failure instanceof NoRouteToHostException)) { // ARP or a router got no answer
+      throw failure;
     }
   }
 
   @Override
   public void close() throws IOException {
-    try (selector) {
-      for (SelectionKey key : selector.keys()) {
-        key.channel().close();
-      }
-    }
+    connects.close();
   }
 }

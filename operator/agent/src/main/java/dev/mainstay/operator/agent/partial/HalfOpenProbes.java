@@ -1,18 +1,17 @@
 package dev.mainstay.operator.agent.partial;
 
+import dev.mainstay.operator.agent.backends.PendingConnects;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.agent.partial.Reach.Tally;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.StandardSocketOptions;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.HashMap;
 import java.util.Map;
 import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts how many TCP handshakes other kernels answer, however busy their programs are. It resets
@@ -22,7 +21,7 @@ final class HalfOpenProbes implements AutoCloseable {
   /** Less than the second after which the kernel would repeat a lost SYN. */
   private static final int PATIENCE_MILLIS = 500;
 
-  private final Selector selector = Selector.open();
+  private final PendingConnects connects = new PendingConnects();
   private final Map<IpAddress, Tally> tallies = new HashMap<>();
   private final Time time;
   private int open;
@@ -34,14 +33,12 @@ final class HalfOpenProbes implements AutoCloseable {
   /** Counts nothing if this node has no socket or lacks the source address. */
   void start(IpAddress source, IpAddress to, int port) {
     try {
-      SocketChannel channel = SocketChannel.open();
-      channel.configureBlocking(false).register(selector, 0, to);
-      channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+      SocketChannel channel = connects.open();
       channel.setOption(ExtendedSocketOptions.TCP_QUICKACK, false); // delays the last ACK
       channel.bind(source.socket(0));
       count(to, 0, 0, 1);
       open++;
-      advance(channel.register(selector, SelectionKey.OP_CONNECT, to), port);
+      connects.connect(channel, to.socket(port), failure -> ended(channel, to, failure));
     } catch (IOException | UnsupportedAddressTypeException e) {
       // That says nothing about the other node.
     }
@@ -50,33 +47,29 @@ final class HalfOpenProbes implements AutoCloseable {
   /** Waits for the handshakes that were started, and returns their results by address. */
   Map<IpAddress, Tally> await() throws IOException {
     long end = time.millis() + PATIENCE_MILLIS;
-    for (long left = PATIENCE_MILLIS; open > 0 && left > 0; left = end - time.millis()) {
-      selector.select(key -> advance(key, 0), left);
+    long left = PATIENCE_MILLIS;
+    // The last wait begins after the end, for answers that arrived while this process was delayed.
+    while (open > 0 && left > 0) {
+      left = end - time.millis();
+      connects.await(Math.max(1, left));
     }
-    selector.selectNow(key -> advance(key, 0)); // if this process was delayed
     Map<IpAddress, Tally> results = Map.copyOf(tallies);
-    closeSockets();
+    tallies.clear();
+    open = 0;
+    connects.reset();
     return results;
   }
 
-  /** {@code port}: only for a handshake that has not begun. */
-  private void advance(SelectionKey key, int port) {
-    var channel = (SocketChannel) key.channel();
-    var to = (IpAddress) key.attachment();
-    try {
-      if (!(channel.isConnectionPending()
-          ? channel.finishConnect()
-          : channel.connect(to.socket(port)))) {
-        return;
-      }
+  /** Without a route, or if a firewall has said "prohibited", the handshake stays lost. */
+  private void ended(SocketChannel channel, IpAddress to, @Nullable IOException failure)
+      throws IOException {
+    open--;
+    if (failure == null) {
       count(to, 1, 0, -1);
       channel.close();
-    } catch (ConnectException e) {
+    } else if (failure instanceof ConnectException) {
       count(to, 0, 1, -1);
-    } catch (IOException e) {
-      // No route, or a firewall has said "prohibited": it stays lost, and the JDK has closed it.
     }
-    open--;
   }
 
   private void count(IpAddress to, int accepted, int refused, int lost) {
@@ -85,19 +78,8 @@ final class HalfOpenProbes implements AutoCloseable {
         to, new Tally(sum.accepted() + accepted, sum.refused() + refused, sum.lost() + lost));
   }
 
-  private void closeSockets() throws IOException {
-    tallies.clear();
-    open = 0;
-    for (SelectionKey key : selector.keys()) {
-      key.channel().close();
-    }
-    selector.selectNow(); // only now does the JDK close them
-  }
-
   @Override
   public void close() throws IOException {
-    try (selector) {
-      closeSockets();
-    }
+    connects.close();
   }
 }
