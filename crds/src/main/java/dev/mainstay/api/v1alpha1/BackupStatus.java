@@ -129,7 +129,7 @@ public record BackupStatus(
           @Nullable String attemptTime,
       @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Proven backups on it.") int count,
       @JsonPropertyDescription("The newest of them.") @Nullable Backup newest,
-      @Size(max = 1024) @JsonPropertyDescription("A failure of its pod or a shortened history.")
+      @Size(max = 1024) @JsonPropertyDescription("A failed pod, shortened history or key change.")
           @Nullable String problem,
       @Size(max = 40) @JsonPropertyDescription("When its oldest backup was taken.")
           @Nullable String oldestTime,

@@ -102,6 +102,7 @@ public enum EtcdReason implements Reason {
   RESTORE_FAILED("RestoreFailed"),
   DATA_DIFFERS("DataDiffers"),
   MEMBERS_DIFFER("MembersDiffer"),
+  KEYS_CHANGED("KeysChanged"),
   // Only an Event.
   RECOVERY_FILE_NOT_WRITTEN("RecoveryFileNotWritten"),
   REPAIRED("Repaired"),

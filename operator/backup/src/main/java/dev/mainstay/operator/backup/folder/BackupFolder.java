@@ -81,7 +81,8 @@ public final class BackupFolder {
     return stored;
   }
 
-  private List<BackupInfo> infos() throws IOException {
+  /** The same backups with all their metadata. */
+  public List<BackupInfo> infos() throws IOException {
     return fileNames().stream()
         .filter(file -> file.endsWith(INFO))
         .flatMap(file -> read(file.substring(0, file.length() - INFO.length())).stream())

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Finds the files in a node's /etc/kubernetes that a cluster needs after losing all its nodes. */
 public final class ClusterKeys {
   private static final Path ON_NODE = Path.of("/etc/kubernetes");
-  private static final String API_SERVER = "manifests/kube-apiserver.yaml";
+  public static final String API_SERVER = "manifests/kube-apiserver.yaml";
   private static final List<String> PKI =
       List.of(
           "pki/ca.crt",

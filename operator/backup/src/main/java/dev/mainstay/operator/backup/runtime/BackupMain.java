@@ -55,7 +55,17 @@ public final class BackupMain {
       return new BackupRun(pod(environment), order).run();
     } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
       return new TakeResult(
-          unexpected(Cause.SAVE_FAILED, e), null, 0, null, null, null, null, null, false, false);
+          unexpected(Cause.SAVE_FAILED, e),
+          null,
+          0,
+          null,
+          null,
+          null,
+          null,
+          null,
+          false,
+          false,
+          null);
     }
   }
 

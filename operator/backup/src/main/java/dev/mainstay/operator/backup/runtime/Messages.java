@@ -38,7 +38,8 @@ final class Messages {
                 result.oldestTime(),
                 result.provenTools(),
                 result.cannotRestore(),
-                result.historyShortened()));
+                result.historyShortened(),
+                result.keyChanges()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

@@ -10,6 +10,7 @@ import dev.mainstay.operator.backup.offsite.ArchiveEncryptor;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import java.io.IOException;
@@ -108,8 +109,10 @@ public final class BackupRun {
   private TakeResult report(@Nullable BackupFailure earlier) {
     var failure = earlier;
     List<ProvenBackup> proven = List.of();
+    List<KeyChange> keyChanges = null;
     try {
       proven = folder.proven();
+      keyChanges = keyChanges();
     } catch (IOException e) {
       failure = failure == null ? folderFailure(e) : failure;
     }
@@ -126,7 +129,16 @@ public final class BackupRun {
         newest == null ? null : proven.getFirst().time(),
         provenTools,
         cannotRestore,
-        ShortenedMark.in(pod.folders().backups()).isRecent(now));
+        ShortenedMark.in(pod.folders().backups()).isRecent(now),
+        keyChanges);
+  }
+
+  private @Nullable List<KeyChange> keyChanges() throws IOException {
+    return order.stacked()
+        ? NodeKeys.read(pod.folders().kubernetes(), pod.log())
+            .changesSince(folder.infos())
+            .orElse(null)
+        : List.of();
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {

@@ -6,14 +6,11 @@ import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.backup.folder.Retention;
 import dev.mainstay.operator.backup.folder.SafeText;
-import dev.mainstay.operator.backup.offsite.ClusterKeys;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -79,7 +76,9 @@ final class NewBackup {
               status.clusterId(),
               status.version(),
               SafeText.members(order.members()),
-              fingerprints(),
+              order.stacked()
+                  ? NodeKeys.read(pod.folders().kubernetes(), pod.log()).fingerprints()
+                  : Map.of(),
               kubernetesVersion(),
               order.requested()));
       pod.log()
@@ -119,28 +118,5 @@ final class NewBackup {
       pod.log().accept("The backup has no kubernetes-version: " + e);
       return "";
     }
-  }
-
-  /** With these, the restore script notices a node whose keys do not fit the backup. */
-  private Map<String, String> fingerprints() {
-    if (!order.stacked()) {
-      return Map.of();
-    }
-    var kubernetes = pod.folders().kubernetes();
-    var files = new HashMap<String, Path>();
-    files.put(BackupInfo.CA, kubernetes.resolve("pki/ca.crt"));
-    files.put(BackupInfo.SERVICE_ACCOUNT, kubernetes.resolve("pki/sa.pub"));
-    ClusterKeys.encryptionConfig(kubernetes)
-        .ifPresent(file -> files.put(BackupInfo.ENCRYPTION, file));
-    var fingerprints = new HashMap<String, String>();
-    files.forEach(
-        (key, file) -> {
-          try {
-            fingerprints.put(key, Digests.sha256(file));
-          } catch (IOException e) {
-            pod.log().accept("The backup has no " + key + ": " + e);
-          }
-        });
-    return fingerprints;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.PodLayout;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import dev.mainstay.operator.protocol.backup.TakeResult;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,17 +50,22 @@ class BackupMainTest {
     var backup =
         new ProvenBackup(
             "n".repeat(222), "time", "m".repeat(200), 1, 1, 1, "0".repeat(64), 1, 1, 1, 1);
+    var time = "2026-12-27T09:15:00Z";
+    var changes =
+        Stream.of(KeyChange.Key.values()).map(key -> new KeyChange(key, 100, time, time)).toList();
 
     // When
     var json =
         Messages.encode(
-            new TakeResult(failure, backup, 1, null, null, failure, null, null, false, true));
+            new TakeResult(
+                failure, backup, 1, null, null, failure, null, null, false, true, changes));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);
     var result = new ObjectMapper().readValue(json, TakeResult.class);
     assertThat(result.newest()).isEqualTo(backup);
     assertThat(result.historyShortened()).isTrue();
+    assertThat(result.keyChanges()).isEqualTo(changes);
     assertThat(result.failure().message()).hasSizeGreaterThanOrEqualTo(100);
   }
 }

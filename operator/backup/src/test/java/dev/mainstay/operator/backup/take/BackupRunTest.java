@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.etcd.Programs;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -80,6 +81,10 @@ class BackupRunTest {
     assertThat(Stream.of(FIRST + ".db", FIRST + ".info", "cluster.info").map(this::mode))
         .containsOnly("rw-------");
     assertThat(node.scratch).isEmptyDirectory();
+    assertThat(result.keyChanges()).isEmpty();
+    Files.writeString(ca, "another CA");
+    assertThat(node.take(FakeNode.order(etcd, null)).keyChanges())
+        .containsExactly(new KeyChange(KeyChange.Key.CA, 1, backup.time(), backup.time()));
     assertThat(ProcessHandle.current().descendants().filter(this::isThrowAway)).isEmpty();
   }
 
@@ -230,7 +235,8 @@ class BackupRunTest {
 
     // Then
     assertThat(result)
-        .isEqualTo(new TakeResult(null, null, 0, null, null, null, null, null, false, false));
+        .isEqualTo(
+            new TakeResult(null, null, 0, null, null, null, null, null, false, false, List.of()));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

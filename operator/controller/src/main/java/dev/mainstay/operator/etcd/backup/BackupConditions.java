@@ -73,9 +73,10 @@ public record BackupConditions(Line current, Line restorable) {
     String unreachable = unreachable(plan);
     List<String> nodes = NodeProblem.shortened(plan.status());
     String shortened = nodes.isEmpty() ? "" : " " + NodeProblem.shortenedMessage(nodes);
+    String keys = (" " + ChangedKeys.message(plan.status())).stripTrailing();
     return new BackupConditions(
         append(current(plan), unreachable + shortened + plan.extra().note(plan.now())),
-        append(restorable(plan.status(), plan.now()), unreachable));
+        append(restorable(plan.status(), plan.now()), unreachable + keys));
   }
 
   private static Line append(Line line, String notes) {

@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.operator.etcd.backup.Outcome.Problem;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.SendResult;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import dev.mainstay.operator.status.Excerpt;
@@ -166,13 +167,18 @@ public final class BackupLedger {
         (taken != null && listed)
             ? taken.historyShortened()
             : NodeProblem.of(before).historyShortened();
+    List<KeyChange> keyChanges =
+        Optional.ofNullable(taken)
+            .filter(_ -> listed)
+            .map(TakeResult::keyChanges)
+            .orElse(NodeProblem.of(before).keyChanges());
     return new NodeBackups(
         task.node(),
         outcome.time(),
         task.takesBackup() ? outcome.time() : before.attemptTime(),
         taken != null && listed ? taken.count() : before.count(),
         listed ? proven(outcome).orElse(null) : before.newest(),
-        new NodeProblem(shortened, problem == null ? null : problem.message()).text(),
+        new NodeProblem(shortened, keyChanges, problem == null ? null : problem.message()).text(),
         taken != null && listed ? taken.oldestTime() : before.oldestTime(),
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
         before.unusableImage());

@@ -33,6 +33,6 @@ public final class BackupLine {
     if (!shortened.isEmpty()) {
       line.append(' ').append(NodeProblem.shortenedMessage(shortened));
     }
-    return line.toString();
+    return line.append(' ').append(ChangedKeys.message(status)).toString().strip();
   }
 }

@@ -2,28 +2,32 @@ package dev.mainstay.operator.etcd.backup;
 
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.status.Excerpt;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two parts of {@link NodeBackups#problem}. They share that field, because an outdated CRD
- * would refuse a new one, and has no place left for another condition.
+ * The parts of {@link NodeBackups#problem}. They share that field, because an outdated CRD would
+ * refuse a new one, and has no place left for another condition.
  *
  * @param historyShortened whether lack of space has cost the node a backup within the last day
+ * @param keyChanges the backups that may need older keys than the node has
  * @param failure of the node's last pod; null if it has succeeded
  */
-public record NodeProblem(boolean historyShortened, @Nullable String failure) {
+public record NodeProblem(
+    boolean historyShortened, List<KeyChange> keyChanges, @Nullable String failure) {
   /** Later versions read this from the status, so it must not change. */
   private static final String SHORTENED = "Lack of space has shortened the backup history.";
 
   public static NodeProblem of(NodeBackups node) {
-    String text = node.problem();
-    if (text == null || !text.startsWith(SHORTENED)) {
-      return new NodeProblem(false, text);
-    }
-    String rest = text.substring(SHORTENED.length()).strip();
-    return new NodeProblem(true, rest.isEmpty() ? null : rest);
+    String text = Objects.requireNonNullElse(node.problem(), "");
+    boolean shortened = text.startsWith(SHORTENED);
+    String rest = shortened ? text.substring(SHORTENED.length()) : text;
+    String failure = ChangedKeys.rest(rest);
+    return new NodeProblem(shortened, ChangedKeys.parse(rest), failure.isEmpty() ? null : failure);
   }
 
   /** The names of the nodes whose history is shortened. */
@@ -43,9 +47,14 @@ public record NodeProblem(boolean historyShortened, @Nullable String failure) {
   }
 
   @Nullable String text() {
-    if (failure == null) {
-      return historyShortened ? SHORTENED : null;
+    var parts = new ArrayList<String>();
+    if (historyShortened) {
+      parts.add(SHORTENED);
     }
-    return Excerpt.cut(historyShortened ? SHORTENED + " " + failure : failure, 1024);
+    keyChanges.forEach(change -> parts.add(ChangedKeys.sentence(change)));
+    if (failure != null) {
+      parts.add(failure);
+    }
+    return parts.isEmpty() ? null : Excerpt.cut(String.join(" ", parts), 1024);
   }
 }

@@ -32,6 +32,7 @@ final class BackedUpCluster implements EventRecorder {
   final SimulatedProber prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0)).rounds(3);
   final FakeBackupPods pods = new FakeBackupPods(prober.time);
   final List<String> warnings = new ArrayList<>();
+  String lastWarning = "";
   @Nullable BackupSettings settings = BackupSamples.SETTINGS;
   @Nullable BackupSpec spec = new BackupSpec(15, 8, null, 7);
   @Nullable String request;
@@ -117,5 +118,6 @@ final class BackedUpCluster implements EventRecorder {
   @Override
   public void warning(HasMetadata on, Reason reason, String message) {
     warnings.add(reason.text());
+    lastWarning = message;
   }
 }

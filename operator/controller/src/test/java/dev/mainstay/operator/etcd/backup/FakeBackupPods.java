@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.etcd.backup.io.BackupPods;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
+import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import dev.mainstay.operator.protocol.backup.SendResult;
@@ -36,6 +37,7 @@ public final class FakeBackupPods implements BackupPods {
   boolean refusesPriority;
   List<String> fullNodes = List.of();
   List<String> shortenedNodes = List.of();
+  final Map<String, List<KeyChange>> keyChanges = new HashMap<>();
   List<String> imagesWithoutEtcdutl = List.of();
   @Nullable String refusal;
   @Nullable BackupFailure takeFailure;
@@ -101,7 +103,8 @@ public final class FakeBackupPods implements BackupPods {
             oldest.get(task.node()),
             takes ? "tools of " + image(running) : null,
             cannotRestore,
-            shortenedNodes.contains(task.node()));
+            shortenedNodes.contains(task.node()),
+            keyChanges.getOrDefault(task.node(), List.of()));
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()

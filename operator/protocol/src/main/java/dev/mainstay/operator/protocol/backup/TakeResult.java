@@ -1,5 +1,6 @@
 package dev.mainstay.operator.protocol.backup;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param provenTools checksum of the tools, if they have restored a backup in this pod
  * @param cannotRestore whether the failure is that etcd's image has no program for a restore
  * @param historyShortened whether lack of space has cost the node a backup within the last day
+ * @param keyChanges at most one for each key; null if the pod could not tell
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -26,4 +28,5 @@ public record TakeResult(
     @Nullable String oldestTime,
     @Nullable String provenTools,
     boolean cannotRestore,
-    boolean historyShortened) {}
+    boolean historyShortened,
+    @Nullable List<KeyChange> keyChanges) {}

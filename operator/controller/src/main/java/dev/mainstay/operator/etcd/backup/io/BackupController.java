@@ -12,6 +12,7 @@ import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupReport;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
+import dev.mainstay.operator.etcd.backup.ChangedKeys;
 import dev.mainstay.operator.etcd.backup.ClusterState;
 import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.NodeProblem;
@@ -93,6 +94,9 @@ public record BackupController(
               before == null ? null : before.offsiteFailure(),
               plan.status().offsiteFailure());
           warnOfShortHistory(topology, before, plan.status());
+          if (ChangedKeys.grew(before, plan.status()) && !topology.getSpec().paused()) {
+            events.warning(topology, EtcdReason.KEYS_CHANGED, ChangedKeys.message(plan.status()));
+          }
         });
   }
 

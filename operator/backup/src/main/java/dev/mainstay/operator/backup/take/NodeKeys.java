@@ -1,0 +1,108 @@
+package dev.mainstay.operator.backup.take;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.mainstay.operator.backup.Digests;
+import dev.mainstay.operator.backup.folder.BackupInfo;
+import dev.mainstay.operator.backup.offsite.ClusterKeys;
+import dev.mainstay.operator.protocol.backup.KeyChange;
+import dev.mainstay.operator.protocol.backup.KeyChange.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The files of a node that the data in etcd depends on. Backups are compared only with their own
+ * node, because equivalent files of two nodes need not have the same bytes.
+ *
+ * @param fingerprints see {@link BackupInfo#fingerprints}
+ * @param hasManifest whether the API server's manifest, which names the encryption configuration,
+ *     is there
+ * @param readsPlainText whether the API server accepts data that is not encrypted
+ */
+record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean readsPlainText) {
+  private static final int MAX_CONFIG_BYTES = 1 << 20;
+
+  /** {@code kubernetes}: where the node's /etc/kubernetes is mounted. */
+  static NodeKeys read(Path kubernetes, Consumer<String> log) {
+    var files = new HashMap<String, Path>();
+    files.put(BackupInfo.CA, kubernetes.resolve("pki/ca.crt"));
+    files.put(BackupInfo.SERVICE_ACCOUNT, kubernetes.resolve("pki/sa.pub"));
+    ClusterKeys.encryptionConfig(kubernetes)
+        .ifPresent(file -> files.put(BackupInfo.ENCRYPTION, file));
+    var fingerprints = new HashMap<String, String>();
+    boolean readsPlainText = true;
+    for (var file : files.entrySet()) {
+      try {
+        fingerprints.put(file.getKey(), Digests.sha256(file.getValue()));
+        if (file.getKey().equals(BackupInfo.ENCRYPTION)) {
+          readsPlainText = eachResourceHasIdentity(file.getValue());
+        }
+      } catch (IOException e) {
+        log.accept("The node has no " + file.getKey() + ": " + e);
+      }
+    }
+    return new NodeKeys(
+        Map.copyOf(fingerprints),
+        Files.isReadable(kubernetes.resolve(ClusterKeys.API_SERVER)),
+        readsPlainText);
+  }
+
+  /** Empty if that cannot be told now: people move a manifest away to restart the API server. */
+  Optional<List<KeyChange>> changesSince(List<BackupInfo> backups) {
+    if (!hasManifest && backups.stream().anyMatch(NodeKeys::hadManifest)) {
+      return Optional.empty();
+    }
+    var changes = new ArrayList<KeyChange>();
+    for (Key key : Key.values()) {
+      var times =
+          backups.stream()
+              .filter(info -> changed(key, info.fingerprints()))
+              .map(info -> info.backup().time())
+              .sorted()
+              .toList();
+      if (!times.isEmpty()) {
+        changes.add(new KeyChange(key, times.size(), times.getFirst(), times.getLast()));
+      }
+    }
+    return Optional.of(changes);
+  }
+
+  private static boolean hadManifest(BackupInfo info) {
+    return !info.kubernetesVersion().isEmpty()
+        || info.fingerprints().containsKey(BackupInfo.ENCRYPTION);
+  }
+
+  private boolean changed(Key key, Map<String, String> then) {
+    String name =
+        switch (key) {
+          case ENCRYPTION -> BackupInfo.ENCRYPTION;
+          case CA -> BackupInfo.CA;
+          case SERVICE_ACCOUNT -> BackupInfo.SERVICE_ACCOUNT;
+        };
+    String old = then.get(name);
+    if (old != null) {
+      return !old.equals(fingerprints.get(name));
+    }
+    // A backup from before encryption was enabled needs the provider identity.
+    return key == Key.ENCRYPTION && !then.isEmpty() && !readsPlainText;
+  }
+
+  private static boolean eachResourceHasIdentity(Path config) throws IOException {
+    try (var in = Files.newInputStream(config)) {
+      var text = new String(in.readNBytes(MAX_CONFIG_BYTES), UTF_8).replaceAll("#.*", "");
+      return fields("identity", text) >= fields("providers", text);
+    }
+  }
+
+  private static long fields(String name, String yaml) {
+    return Pattern.compile("\\b" + name + "[\"']? *:").matcher(yaml).results().count();
+  }
+}
