@@ -6,7 +6,6 @@ import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.backup.offsite.ClusterKeys;
 import dev.mainstay.operator.protocol.backup.KeyChange;
-import dev.mainstay.operator.protocol.backup.KeyChange.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +60,7 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
       return Optional.empty();
     }
     var changes = new ArrayList<KeyChange>();
-    for (Key key : Key.values()) {
+    for (KeyChange.Key key : KeyChange.Key.values()) {
       var times =
           backups.stream()
               .filter(info -> changed(key, info.fingerprints()))
@@ -80,7 +79,7 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
         || info.fingerprints().containsKey(BackupInfo.ENCRYPTION);
   }
 
-  private boolean changed(Key key, Map<String, String> then) {
+  private boolean changed(KeyChange.Key key, Map<String, String> then) {
     String name =
         switch (key) {
           case ENCRYPTION -> BackupInfo.ENCRYPTION;
@@ -92,7 +91,7 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
       return !old.equals(fingerprints.get(name));
     }
     // A backup from before encryption was enabled needs the provider identity.
-    return key == Key.ENCRYPTION && !then.isEmpty() && !readsPlainText;
+    return key == KeyChange.Key.ENCRYPTION && !then.isEmpty() && !readsPlainText;
   }
 
   private static boolean eachResourceHasIdentity(Path config) throws IOException {

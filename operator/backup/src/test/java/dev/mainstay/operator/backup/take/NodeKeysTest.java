@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.protocol.backup.KeyChange;
-import dev.mainstay.operator.protocol.backup.KeyChange.Key;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +45,7 @@ class NodeKeysTest {
     MANIFEST + "," + FLAG + "/srv/a.yaml, ENCRYPTION",
     MANIFEST + "," + FLAG + "/etc/kubernetes/enc/copy.yaml,"
   })
-  void reportsTheBackupsFromBeforeAChange(String file, String text, Key expected)
+  void reportsTheBackupsFromBeforeAChange(String file, String text, KeyChange.Key expected)
       throws IOException {
     // Given
     var old = keys().fingerprints();
@@ -104,7 +103,7 @@ class NodeKeysTest {
     // When, Then
     assertThat(keys().changesSince(backups).orElseThrow())
         .extracting(KeyChange::key)
-        .containsExactly(Key.CA, Key.SERVICE_ACCOUNT);
+        .containsExactly(KeyChange.Key.CA, KeyChange.Key.SERVICE_ACCOUNT);
   }
 
   private NodeKeys keys() {

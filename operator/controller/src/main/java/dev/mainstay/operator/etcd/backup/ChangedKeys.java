@@ -3,7 +3,6 @@ package dev.mainstay.operator.etcd.backup;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.operator.protocol.backup.KeyChange;
-import dev.mainstay.operator.protocol.backup.KeyChange.Key;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +27,7 @@ public final class ChangedKeys {
   /** For the condition, the Event and the status page; empty if no backup is affected. */
   public static String message(BackupStatus status) {
     var text = new StringBuilder();
-    for (Key key : Key.values()) {
+    for (KeyChange.Key key : KeyChange.Key.values()) {
       Map<String, KeyChange> nodes = byNode(status, key);
       if (!nodes.isEmpty()) {
         var all =
@@ -49,7 +48,7 @@ public final class ChangedKeys {
 
   /** Whether a node reports a backup that it did not report before. */
   public static boolean grew(@Nullable BackupStatus before, BackupStatus now) {
-    for (Key key : Key.values()) {
+    for (KeyChange.Key key : KeyChange.Key.values()) {
       Map<String, KeyChange> known = before == null ? Map.of() : byNode(before, key);
       for (var node : byNode(now, key).entrySet()) {
         KeyChange old = known.get(node.getKey());
@@ -78,7 +77,7 @@ public final class ChangedKeys {
     var changes = new ArrayList<KeyChange>();
     for (var found : SENTENCE.matcher(text).results().toList()) {
       String to = found.group(found.group(3) == null ? 2 : 3);
-      for (Key key : Key.values()) {
+      for (KeyChange.Key key : KeyChange.Key.values()) {
         if (name(key).equals(found.group(4))) {
           changes.add(new KeyChange(key, Integer.parseInt(found.group(1)), found.group(2), to));
         }
@@ -92,7 +91,7 @@ public final class ChangedKeys {
     return SENTENCE.matcher(text).replaceAll("").strip();
   }
 
-  private static Map<String, KeyChange> byNode(BackupStatus status, Key key) {
+  private static Map<String, KeyChange> byNode(BackupStatus status, KeyChange.Key key) {
     var nodes = new TreeMap<String, KeyChange>();
     for (NodeBackups node : status.nodes()) {
       NodeProblem.of(node).keyChanges().stream()
@@ -102,7 +101,7 @@ public final class ChangedKeys {
     return nodes;
   }
 
-  private static String name(Key key) {
+  private static String name(KeyChange.Key key) {
     return switch (key) {
       case ENCRYPTION -> "encryption configuration";
       case CA -> "CA";

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.operator.protocol.backup.KeyChange;
-import dev.mainstay.operator.protocol.backup.KeyChange.Key;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +20,7 @@ class ChangedKeysTest {
   void encryptionChangesOnTheLeaderWhichTakesNoBackups() {
     cluster.spec = new BackupSpec(15, 8, null);
     cluster.minutes(3);
-    report("cp-1", change(Key.ENCRYPTION, 3, 2, 5));
+    report("cp-1", change(KeyChange.Key.ENCRYPTION, 3, 2, 5));
   }
 
   @Test
@@ -61,7 +60,14 @@ class ChangedKeysTest {
           another node,          cp-2, ENCRYPTION, 2,       3,    4,  2,      'cp-1, cp-2: 5'
           """)
   void onlyFurtherBackupsCauseAnotherEvent(
-      String name, String node, Key key, int backups, int from, int to, int events, String total) {
+      String name,
+      String node,
+      KeyChange.Key key,
+      int backups,
+      int from,
+      int to,
+      int events,
+      String total) {
     // When
     report(node, change(key, backups, from, to));
 
@@ -90,7 +96,7 @@ class ChangedKeysTest {
   @Test
   void allPartsOfAProblemAreReadBack() {
     // Given
-    var changes = Stream.of(Key.values()).map(key -> change(key, 1, 2, 2)).toList();
+    var changes = Stream.of(KeyChange.Key.values()).map(key -> change(key, 1, 2, 2)).toList();
     var problem =
         new NodeProblem(true, changes, "etcd said: " + ChangedKeys.sentence(changes.getFirst()));
 
@@ -104,7 +110,7 @@ class ChangedKeysTest {
     cluster.minutes(16);
   }
 
-  private static KeyChange change(Key key, int backups, int fromDay, int toDay) {
+  private static KeyChange change(KeyChange.Key key, int backups, int fromDay, int toDay) {
     return new KeyChange(key, backups, day(fromDay), day(toDay));
   }
 
