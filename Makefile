@@ -82,7 +82,7 @@ bench-throughput: ## what HAProxy in the path costs, and what it carries; about 
 bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soak; about 35 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.EtcdBenchMain $(ARGS)
 
-bench-backup: ## proven backups, and restores of all three members, with 100 MB and with 1 GB; over 25 minutes (ARGS=5 for fewer backups)
+bench-backup: ## exports of a namespace, verified backups, and restores of all three members, with 100 MB and with 1 GB; over 30 minutes (ARGS=5 for fewer backups, ARGS="--rows export")
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
 bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; over an hour, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")

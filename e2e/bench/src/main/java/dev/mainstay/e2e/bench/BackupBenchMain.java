@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Measures backups and restores with databases of 100 MB and 1 GB. */
+/** Measures exports, backups and restores with databases of 100 MB and 1 GB. */
 public final class BackupBenchMain {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
@@ -56,14 +56,15 @@ public final class BackupBenchMain {
 
   private BackupBenchMain() {}
 
-  /** The argument is the number of backups with 100 MB, by default 30. Exit code 2 for others. */
+  /** Exit code 2 for other arguments than {@link BackupOptions}. */
   public static void main(String[] args) {
-    if (args.length > 1 || (args.length == 1 && !args[0].matches("[1-9][0-9]{0,2}"))) {
-      System.err.println("BackupBenchMain [BACKUPS, 1 to 999]");
+    var options = BackupOptions.parse(args);
+    if (options.isEmpty()) {
+      System.err.println(BackupOptions.USAGE);
       System.exit(2);
     }
     try {
-      new BackupBenchMain().run(args.length == 0 ? 30 : Integer.parseInt(args[0]));
+      new BackupBenchMain().run(options.orElseThrow());
     } catch (LabException e) {
       System.err.println("\nThe bench FAILED: " + e.getMessage());
       System.exit(1);
@@ -71,10 +72,19 @@ public final class BackupBenchMain {
     System.exit(0);
   }
 
-  private void run(int backups) {
+  private void run(BackupOptions options) {
     mainstay.awaitSettled(3, 1, LIMIT);
     guide.turnOn();
     var files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
+    if (options.export()) {
+      new ExportMeasurement(cluster, guide, files).run();
+    }
+    if (options.backups() > 0) {
+      measureBackups(options.backups(), files);
+    }
+  }
+
+  private void measureBackups(int backups, BenchFiles files) {
     List<BackupSection.Row> rows = new ArrayList<>();
     for (int megabytes : List.of(100, 1000)) {
       fill(megabytes);
