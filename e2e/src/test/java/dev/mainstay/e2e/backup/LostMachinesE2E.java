@@ -25,15 +25,6 @@ import org.junit.jupiter.api.Test;
 @Tag("whole")
 class LostMachinesE2E {
   private static final String NAME = "lost";
-  private static final String ENCRYPTION_FILE = "/etc/kubernetes/enc/config.yaml";
-  private static final String ENCRYPTION =
-      """
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers: [{aescbc: {keys: [{name: lab, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]
-      """;
   private static final String READ_SECRET =
       "kubectl get secret before -o 'go-template={{.data.word | base64decode}}'";
 
@@ -46,12 +37,7 @@ class LostMachinesE2E {
   void clusterComesBackOnNewMachines() throws IOException {
     // Given
     SharedCluster.remove();
-    NewCluster made = NewCluster.of(Mainstay.threeNodes(NAME).workers(1));
-    KubeadmCluster old = made.cluster();
-    old.controlPlaneNodes().forEach(node -> old.write(node, ENCRYPTION_FILE, ENCRYPTION));
-    giveKubeadmTheEncryptionFlag(old);
-    made.create();
-    made.join();
+    KubeadmCluster old = EncryptionAtRest.start(Mainstay.threeNodes(NAME).workers(1));
     LabNode worker = old.node("worker-1");
     runPod(old, worker, "survivor");
     String container = survivor(old, worker);
@@ -67,7 +53,7 @@ class LostMachinesE2E {
     Backup backup = backups.takeNow();
     assertThat(store.has(backup.name())).as("the bucket has %s", backup.name()).isTrue();
     KubeadmCluster machines = old.onNewMachines(Mainstay.IMAGES);
-    giveKubeadmTheEncryptionFlag(machines);
+    EncryptionAtRest.giveKubeadmTheFlag(machines);
     var first = NewMachine.prepare(machines, store, privateKey);
 
     // When
@@ -75,8 +61,10 @@ class LostMachinesE2E {
       first.follow("restore.md", "On the first new machine: " + step);
     }
     first.follow("replace-node.md", "Register a control-plane Node again, as root on its machine");
-    String fetched = first.run("cat " + ENCRYPTION_FILE) + "\n";
-    machines.others(first.node()).forEach(node -> machines.write(node, ENCRYPTION_FILE, fetched));
+    String fetched = first.run("cat " + EncryptionAtRest.FILE) + "\n";
+    machines
+        .others(first.node())
+        .forEach(node -> machines.write(node, EncryptionAtRest.FILE, fetched));
     NewCluster.on(machines).join(); // without waiting for Mainstay
     Mainstay after = Mainstay.installed(machines);
 
@@ -112,7 +100,7 @@ class LostMachinesE2E {
 
   private static void assertRehearsalIsCutOff(NewMachine spare, Backup backup) {
     // Given
-    giveKubeadmTheEncryptionFlag(spare.cluster());
+    EncryptionAtRest.giveKubeadmTheFlag(spare.cluster());
     spare.follow("restore.md", "Fetch a chosen backup", "NAME=" + backup.name());
     assertThatThrownBy(() -> spare.follow("restore.md", "On the spare machine"))
         .isInstanceOf(LabException.class);
@@ -142,17 +130,6 @@ class LostMachinesE2E {
     // Then
     assertThat(machine.run(READ_SECRET)).isEqualTo("kept");
     assertThat(machine.run("cat /etc/kubernetes/manifests/*")).doesNotContain("-missing");
-  }
-
-  /** A lab node's kubeadm init takes its configuration from this script. */
-  private static void giveKubeadmTheEncryptionFlag(KubeadmCluster machines) {
-    String edit =
-        ("s|^apiServer: {|&extraArgs: [{name: encryption-provider-config, value: %1$s}],"
-                + " extraVolumes: [{name: enc, hostPath: %1$s, mountPath: %1$s, pathType: File}], |")
-            .formatted(ENCRYPTION_FILE);
-    machines
-        .exec(machines.nodes().getFirst(), "sed", "-i", edit, "/usr/local/sbin/lab-kubeadm")
-        .orThrow("changing kubeadm's configuration");
   }
 
   private static void runPod(KubeadmCluster cluster, LabNode node, String name) {

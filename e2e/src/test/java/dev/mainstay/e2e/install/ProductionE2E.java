@@ -245,6 +245,32 @@ class ProductionE2E {
 
   @Test
   @Order(8)
+  void backupIsReadOnItsNodeAndFromTheBucket() {
+    // Given
+    run(
+        "kubectl create namespace shop; kubectl create secret generic db -n shop --from-literal=a=b");
+    var backup = new BackupGuide(mainstay).takeNow();
+    run("kubectl delete secret db -n shop");
+    await("the backup is off-site", () -> store.has(backup.name()), there -> there);
+    LabNode own = cluster.node(backup.node());
+    LabNode other = cluster.others(own).getFirst();
+    store.installAge(other);
+    cluster.write(
+        other, FOLDER + "/key.txt", page.run("cat " + FOLDER + "/key.txt", worker) + "\n");
+    cluster.copy(other, Checkout.root().resolve("support/fetch-backup.sh"), FOLDER);
+    String name = "NAME=" + backup.name() + "\n";
+    String fetch = new Guide("restore.md", cluster).block("Fetch a chosen backup");
+    run(store.variables() + name + fetch, other);
+    String read = new Guide("deleted-objects.md", cluster).block("Read an object");
+
+    // When, then
+    assertThat(run(name + read, own)).contains("a: Yg==");
+    assertThat(run(name + "NAME=/var/lib/mainstay/etcd/fetched/$NAME.db\n" + read, other))
+        .contains("a: Yg==");
+  }
+
+  @Test
+  @Order(9)
   void backupBringsTheClusterBackWithTheDrainGuard() {
     // When, then
     RestoreSteps.assertOlderBackupIsRestored(mainstay, RestoreSteps.takeBackupForLater(mainstay));

@@ -7,7 +7,7 @@
 readonly COPY_DIR=${COPY_DIR:-$BACKUPS}
 readonly COPY_DATA=$COPY_DIR/mainstay-read
 # Keys and logs stay in memory, away from the backups. The links *.remove name a run's other directories.
-readonly COPY_RUN=${RUN_DIR:-/run}/mainstay-read
+readonly COPY_RUN=${RUN_DIR:-/run}/mainstay-read.state
 readonly COPY_ETCD=http://127.0.0.1:23790 COPY_PEER=http://127.0.0.1:23800 COPY_PORT=26443
 readonly OLD_KEY_REMEDY="If a key for encryption at rest was replaced since the backup, add --encryption-config FILE with the old key."
 
