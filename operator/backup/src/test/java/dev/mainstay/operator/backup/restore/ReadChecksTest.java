@@ -67,7 +67,7 @@ class ReadChecksTest {
   @CsvSource({
     "500000,  50, '512.0 MB of memory available, but reading "
         + Cluster.BACKUP
-        + " needs 805.4 MB'",
+        + " needs 536.9 MB'",
     "9000000, 15, 'has 16106.2 MB free, but needs 16643.0 MB'",
     "9000000, 10, 'has 10737.5 MB free, but needs 11274.3 MB'",
     "9000000, 12, etcd does not run on this node"

@@ -10,8 +10,9 @@ require_stacked_etcd() {
       "If kubeadm's files are not in $KUBERNETES_DIR, set KUBERNETES_DIR."
 }
 
-# The API server keeps all Secrets and pods in memory, also without its watch cache.
-memory_for() { say $((768 * MIB + 4 * $1)); }
+# The API server keeps all Secrets and pods in memory, also without its watch cache. It reads 500
+# at a time, of up to 1 MiB each. Both servers together took seven times the size of such a page.
+memory_for() { say $((512 * MIB + 3 * $1 + 4 * ($1 < 512 * MIB ? $1 : 512 * MIB))); }
 
 is_in_memory() { [[ $(stat -f -c %T "$1") == tmpfs ]]; }
 
