@@ -140,7 +140,7 @@ public final class BenchMain {
     files.writeTables(tables(table));
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
-        "%n%s%nMethod: docs/benchmarks.md. Machine: %s; load average %s. Files: %s%n",
+        "%n%s%nMethod: docs/dev/benchmark-methods.md. Machine: %s; load average %s. Files: %s%n",
         file.equals(BenchFiles.FAILOVER) ? wanted.text() : Table.forConsole(tables(wanted)),
         machine.text(),
         Machine.load(),

@@ -27,6 +27,8 @@ class BenchMainTest {
     var runs = new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run);
     new BenchFiles(checkout.resolve("e2e/bench/results")).writeTables(Preset.CLIENTS.tables(runs));
     Path page = Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md");
+    Files.createFile(
+        Files.createDirectory(checkout.resolve("docs/dev")).resolve("benchmark-methods.md"));
     Files.writeString(page, "Before.\n<!-- table clients -->\nstale\n<!-- end clients -->\nAfter.");
 
     // When
@@ -59,6 +61,8 @@ class BenchMainTest {
             Preset.CLIENTS.tables(
                 new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run)));
     Files.createFile(Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md"));
+    Files.createFile(
+        Files.createDirectory(checkout.resolve("docs/dev")).resolve("benchmark-methods.md"));
 
     // When
     new BenchMain(

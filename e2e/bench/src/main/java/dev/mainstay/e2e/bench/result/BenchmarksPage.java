@@ -4,12 +4,13 @@ import dev.mainstay.e2e.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts the committed results into {@code docs/benchmarks.md}, and leaves its prose alone. */
+/** Puts the committed results into the pages about benchmarks, and leaves their prose alone. */
 public record BenchmarksPage(Path checkout) {
-  static final String PAGE = "docs/benchmarks.md";
+  static final List<String> PAGES = List.of("docs/benchmarks.md", "docs/dev/benchmark-methods.md");
   static final String CHART = "docs/failover.svg";
   public static final String RESULTS = "e2e/bench/results";
 
@@ -18,16 +19,18 @@ public record BenchmarksPage(Path checkout) {
 
   public void write() {
     try {
-      Files.writeString(checkout.resolve(PAGE), text());
+      for (String page : PAGES) {
+        Files.writeString(checkout.resolve(page), text(page));
+      }
       Files.writeString(checkout.resolve(CHART), chart());
     } catch (IOException e) {
-      throw new LabException("cannot write " + PAGE + " and " + CHART, e);
+      throw new LabException("cannot write " + String.join(", ", PAGES) + " and " + CHART, e);
     }
   }
 
-  String text() {
+  String text(String page) {
     return PLACE
-        .matcher(read(PAGE))
+        .matcher(read(page))
         .replaceAll(place -> Matcher.quoteReplacement(filled(place.group(1))));
   }
 

@@ -30,24 +30,23 @@ class BenchmarksPageTest {
   @Test
   void pageAndChartShowTheCommittedResults() {
     // When, Then
-    assertThat(ROOT.resolve(BenchmarksPage.PAGE)).as(REMEDY).hasContent(page.text());
+    for (String name : BenchmarksPage.PAGES) {
+      assertThat(ROOT.resolve(name)).as(REMEDY).hasContent(page.text(name));
+    }
     assertThat(ROOT.resolve(BenchmarksPage.CHART)).as(REMEDY).hasContent(page.chart());
   }
 
   @Test
   void pageHasEachResultOnceAndNoOtherTable() {
     // When
+    String text = String.join("", BenchmarksPage.PAGES.stream().map(page::text).toList());
     List<String> shown =
-        BenchmarksPage.PLACE
-            .matcher(page.text())
-            .results()
-            .map(m -> m.group(1) + Table.SUFFIX)
-            .toList();
+        BenchmarksPage.PLACE.matcher(text).results().map(m -> m.group(1) + Table.SUFFIX).toList();
 
     // Then
     assertThat(shown)
         .containsExactlyInAnyOrder(RESULTS.toFile().list((_, name) -> name.endsWith(Table.SUFFIX)));
-    assertThat(BenchmarksPage.PLACE.matcher(page.text()).replaceAll("")).doesNotContain("\n|");
+    assertThat(BenchmarksPage.PLACE.matcher(text).replaceAll("")).doesNotContain("\n|");
   }
 
   @Test
