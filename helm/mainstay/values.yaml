@@ -76,7 +76,7 @@ addressPools:
   # Also serves Services without a loadBalancerClass. No other load balancer may then serve them.
   servicesWithoutClass: false
 
-# For the pods with host folders. Set spc_t where the container runtime enforces SELinux.
+# For the pods that use host directories or nftables. Set spc_t where the container runtime enforces SELinux.
 seLinuxType: ""
 
 imagePullSecrets: []

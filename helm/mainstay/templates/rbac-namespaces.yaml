@@ -19,12 +19,11 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch, delete]
-{{- if or (.Values.backup).enabled (.Values.maintenance).enabled }}
-# The pods of backups and of the drain guard. Whoever may create DaemonSets here gains nothing by it.
+# The dry run before a rollout deletes a pod, and the pods of backups and of the drain guard. Whoever may create
+# DaemonSets here gains nothing by it.
 - apiGroups: [""]
   resources: [pods]
   verbs: [create]
-{{- end }}
 {{- if (.Values.maintenance).enabled }}
 # The drain guard's budgets, one for each control-plane node.
 - apiGroups: [policy]

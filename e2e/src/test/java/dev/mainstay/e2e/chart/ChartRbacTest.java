@@ -26,6 +26,7 @@ class ChartRbacTest {
           "mainstay-system: apps/daemonsets get,list,watch,create,patch,delete",
           "mainstay-system: /configmaps get,list,watch,create,patch,delete",
           "mainstay-system: /pods get,list,watch,patch,delete",
+          "mainstay-system: /pods create",
           "mainstay-system: /secrets create",
           "mainstay-system: /secrets[mainstay-status-token] get,list,watch,patch",
           "mainstay-system: /secrets[mainstay-status-digests] get,patch",
@@ -77,9 +78,7 @@ class ChartRbacTest {
     assertThat(granted(enabled))
         .containsAll(ALLOWED)
         .filteredOn(right -> !ALLOWED.contains(right))
-        .containsExactly(
-            "mainstay-system: /pods create",
-            "mainstay-system: policy/poddisruptionbudgets get,list,create,delete");
+        .containsExactly("mainstay-system: policy/poddisruptionbudgets get,list,create,delete");
   }
 
   @Test
@@ -91,7 +90,7 @@ class ChartRbacTest {
     assertThat(granted(enabled))
         .containsAll(ALLOWED)
         .filteredOn(right -> !ALLOWED.contains(right))
-        .containsExactlyInAnyOrder("mainstay-system: /pods create", "kube-system: /pods get");
+        .containsExactly("kube-system: /pods get");
   }
 
   @Test

@@ -108,6 +108,39 @@ class RollOutE2E {
     }
   }
 
+  @Test
+  void quotaThatNeedsCpuLimitsCostsNoPod() {
+    try (Scene scene = Scene.underLoad()) {
+      // Given
+      Set<String> before = readyPods(scene);
+      inNamespace(scene, "create quota strict --hard=limits.cpu=100,pods=100");
+      try {
+        inNamespace(scene, "wait quota/strict --for=jsonpath={.status.used.pods} --timeout=50s");
+
+        // When
+        scene.mainstay().change("{\"loadBalancer\":{\"timeouts\":{\"idleSeconds\":700}}}");
+
+        // Then
+        scene.awaitCondition("Stalled", "True", m -> m.contains("Remove limits.cpu"));
+        assertThat(readyPods(scene)).isEqualTo(before);
+        inNamespace(scene, "patch quota strict -p {\"spec\":{\"hard\":{\"limits.cpu\":null}}}");
+        Waiting.until(
+            "the change is rolled out", LONG, Duration.ofSeconds(2), scene.mainstay()::rolledOut);
+      } finally {
+        inNamespace(scene, "delete quota strict");
+      }
+      OutageReport seen = scene.whole("rollout under a quota");
+      assertThat(scene.lostForNoReason(seen)).as(seen.summary()).isEmpty();
+    }
+  }
+
+  private static void inNamespace(Scene scene, String command) {
+    scene
+        .cluster()
+        .kubectl((command + " -n " + Mainstay.NAMESPACE).split(" ", -1))
+        .orThrow(command);
+  }
+
   private static Set<String> readyPods(Scene scene) {
     Set<String> ready = new TreeSet<>();
     for (LabNode node : scene.cluster().nodes()) {

@@ -42,6 +42,7 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.NotOnlyStatus;
+import dev.mainstay.operator.kube.PodDryRuns;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.kube.UnknownAnnotations;
@@ -56,6 +57,7 @@ import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Reminders;
 import dev.mainstay.operator.vrrp.rollout.Step;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -101,6 +103,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Applier applier;
   private final DataPlane dataPlane;
   private final Drift drift;
+  private final PodDryRuns dryRuns;
   private final UnknownAnnotations annotations;
   private final Map<String, Memory> memories = new ConcurrentHashMap<>();
   private final Allocations allocations;
@@ -121,6 +124,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     this.allocations = new Allocations(on.json(), on.namespace());
     this.annotations =
         new UnknownAnnotations(on.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
+    this.dryRuns =
+        new PodDryRuns(on.client(), on.nanos(), EndpointReason.ROLLING, EndpointReason.POD_REFUSED);
     this.drift = new Drift(on.json());
     this.applier =
         new Applier(on.client(), on.namespace(), on.json(), on.clock(), dataPlane::provider);
@@ -321,10 +326,11 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     wanted.forEach((component, objects) -> templates.put(component, objects.templateHash()));
     var next =
         new NextStep(dataPlane.provider(seen.spec()), seen, memory, plan, rendering, templates);
-    Outcome outcome = next.after(verdict, drift.damaged(seen, wanted, memory));
+    Set<Component> damaged = drift.damaged(seen, wanted, memory);
     if (seen.spec().paused()) {
-      return next.instead(outcome.step().paused());
+      return next.instead(next.after(verdict, damaged).step().paused());
     }
+    Outcome outcome = next.after(verdict, damaged, component -> dryRun(seen, wanted, component));
     Optional<String> other = allocations.claim(seen.name(), plan.allocation());
     if (other.isPresent()) {
       return next.instead(numbersTaken(seen.name(), other.get()));
@@ -334,6 +340,12 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       adopted(seen, w.node());
     }
     return outcome;
+  }
+
+  private Verdict dryRun(Snapshot seen, Map<Component, Workload> wanted, Component component) {
+    DaemonSet live = seen.daemonSets().get(component);
+    return dryRuns.mayReplacePodOf(
+        live != null ? live : Objects.requireNonNull(wanted.get(component)).daemonSet());
   }
 
   /** Records an Event for each virtual IP that the node had before Mainstay and keeps. */

@@ -30,6 +30,7 @@ import dev.mainstay.operator.pool.report.PoolState;
 import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -148,7 +149,7 @@ final class PoolReconciler implements AutoCloseable {
     Pool pool = capacity.pool();
     var users = assignments.users(pool);
     Optional<PoolConfig> next = Optional.empty();
-    boolean replacing = false;
+    Verdict rollout = new Verdict.Allow();
     Optional<String> refusal = secretRefusal.get();
     if (pool.deleted() && users.isEmpty()) {
       pods.delete(pool);
@@ -159,7 +160,9 @@ final class PoolReconciler implements AutoCloseable {
       next = Optional.of(planner.next(capacity, slot, assignments.uses(pool)).with(nodeStates));
       configMaps.write(pool, next.get(), assignments.ledger(capacity));
       pods.announce(capacity.nodes(), next.get());
-      replacing = refusal.isEmpty() && pods.update(capacity.nodes(), slot);
+      if (refusal.isEmpty()) {
+        rollout = pods.update(capacity.nodes(), slot);
+      }
     }
     List<HolderStatus> seen =
         users.keySet().stream()
@@ -169,7 +172,7 @@ final class PoolReconciler implements AutoCloseable {
         settling
             .computeIfAbsent(pool.name(), _ -> new Debounce())
             .next(pool, seen, on.nanos().getAsLong());
-    return new PoolState(capacity, users, holdings, next, replacing, refusal);
+    return new PoolState(capacity, users, holdings, next, rollout, refusal);
   }
 
   @Override

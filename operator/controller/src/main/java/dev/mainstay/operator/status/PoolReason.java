@@ -24,6 +24,7 @@ public enum PoolReason implements Reason {
   ENDPOINT_NOT_FOUND("EndpointNotFound"),
   POLICY_MISSING("PolicyMissing"),
   SECRET_WRITE_FORBIDDEN("SecretWriteForbidden"),
+  POD_REFUSED("PodRefused"),
   RECONCILE_FAILED("ReconcileFailed"),
   SPEC_UNREADABLE("SpecUnreadable"),
   // A Service.

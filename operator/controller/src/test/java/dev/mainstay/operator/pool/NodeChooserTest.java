@@ -281,7 +281,7 @@ class NodeChooserTest {
   }
 
   private Workload workload() {
-    var settings = new OperandSettings("mainstay-system", "image", List.of());
+    var settings = new OperandSettings("mainstay-system", "image", List.of(), "");
     return PoolDaemonSet.of(sim.settle().capacity("lan").nodes(), new PoolSlot(0), settings);
   }
 

@@ -25,6 +25,7 @@ import dev.mainstay.operator.pool.report.ServiceUpdate;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -205,7 +206,7 @@ public final class SimulatedPools {
             .toList();
     List<HolderStatus> told =
         settling.computeIfAbsent(pool.name(), _ -> new Debounce()).next(pool, seen, time.nanos());
-    var state = new PoolState(capacity, users, told, next, false, Optional.empty());
+    var state = new PoolState(capacity, users, told, next, new Verdict.Allow(), Optional.empty());
     var status = Optional.of(PoolStatusFactory.of(state, 1, "mainstay-system", time));
     states.put(pool.name(), state);
     pools.put(

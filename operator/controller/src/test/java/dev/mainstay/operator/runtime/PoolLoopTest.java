@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.mainstay.operator.endpoint.LocalServer;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
@@ -14,6 +15,7 @@ import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.training.Refusal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,9 +54,16 @@ class PoolLoopTest {
           """
           {'apiVersion': 'mainstay.dev/v1alpha1', 'kind': 'AddressPool', 'metadata': {'name': 'main'},
            'spec': {'addresses': ['192.0.2.200/30'], 'nodeSelector': {'matchLabels': {'lb': 'yes'}}}}""");
-      loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class"));
+      loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class", "MAINSTAY_SELINUX_TYPE", "spc_t"));
       loop.awaitCondition(POOLS, "Ready", "True AsExpected");
       loop.eventually(() -> assertThat(toldOfConfig).isTrue());
+      assertOutdatedPodWaitsForAdmission(user);
+      assertThat(
+              loop.versions(DAEMON_SETS, OPERAND)
+                  .getLast()
+                  .at("/spec/template/spec/securityContext/seLinuxOptions/type")
+                  .asText())
+          .isEqualTo("spc_t");
 
       // When another leader seems to write the ledger
       try (Refusal conflict = loop.refuse(Integer.MAX_VALUE, "PATCH", "configmaps", 409)) {
@@ -138,6 +147,30 @@ class PoolLoopTest {
       assertThat(loop.names(DAEMON_SETS)).doesNotContain(OPERAND);
       assertThat(loop.names(CONFIG_MAPS)).doesNotContain(OPERAND);
     }
+  }
+
+  private static void assertOutdatedPodWaitsForAdmission(User user) {
+    OperatorLoop loop = user.loop();
+    try (var _ = loop.refuse(Integer.MAX_VALUE, "POST", "pods", 403)) {
+      user.put(
+          OperatorLoop.PODS,
+          """
+          {'apiVersion': 'v1', 'kind': 'Pod', 'spec': {'nodeName': 'cp-1'},
+           'metadata': {'name': 'a', 'namespace': 'mainstay-system', 'labels': {'%s': 'main'}}}"""
+              .formatted(Labels.POOL));
+      user.patch(POOLS, "main", "{'spec': {'addresses': ['192.0.2.200/29']}}"); // starts a round
+      loop.eventually(
+          () ->
+              assertThat(
+                      loop.conditions(POOLS).containsValue("True PodRefused")
+                          || !loop.names(OperatorLoop.PODS).contains("a"))
+                  .isTrue());
+      assertThat(loop.names(OperatorLoop.PODS)).contains("a");
+    }
+    loop.skip(
+        Duration.ofSeconds(10),
+        () -> assertThat(loop.names(OperatorLoop.PODS)).doesNotContain("a"));
+    loop.awaitCondition(POOLS, "Ready", "True AsExpected");
   }
 
   private LocalServer.Page report(OperatorLoop loop, String query) {

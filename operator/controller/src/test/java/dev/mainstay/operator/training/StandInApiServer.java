@@ -153,6 +153,9 @@ final class StandInApiServer implements AutoCloseable {
       return objects.delete(collection, request.name().orElseThrow());
     }
     JsonNode body = request.json();
+    if (request.query().containsKey("dryRun")) {
+      return Optional.of((ObjectNode) body);
+    }
     if (request.subresource().isPresent()) {
       return objects.status(collection, request.name().orElseThrow(), body.get("status"));
     }

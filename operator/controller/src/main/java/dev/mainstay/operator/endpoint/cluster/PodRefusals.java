@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.kube.PodRefusal;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Finds out why the API server refuses a DaemonSet's pods. Only the Events of the DaemonSet
@@ -27,14 +26,6 @@ public record PodRefusals(KubernetesClient client, String namespace, Clock clock
    * problem persists.
    */
   private static final Duration RECENT = Duration.ofMinutes(20);
-
-  /**
-   * We remove the pod's name, because it changes with each attempt, and each new text would be
-   * written to the status.
-   */
-  private static final Pattern POD_NAME = Pattern.compile("pods \"[^\"]*\"");
-
-  private static final int MAX_MESSAGE = 800;
 
   Map<Component, String> of(
       Map<Component, DaemonSet> sets, List<Pod> pods, Map<String, Node> nodes) {
@@ -71,23 +62,6 @@ public record PodRefusals(KubernetesClient client, String namespace, Clock clock
         .filter(e -> e.getLastTimestamp() != null && e.getMessage() != null)
         .max(Comparator.comparing(Event::getLastTimestamp))
         .filter(e -> Instant.parse(e.getLastTimestamp()).plus(RECENT).isAfter(clock.instant()))
-        .map(e -> explained(e.getMessage(), namespace));
-  }
-
-  /** The refusal without the pod's random name, and what to do about it. */
-  public static String explained(String message, String namespace) {
-    String plain = POD_NAME.matcher(message.replace("Error creating: ", "")).replaceAll("it");
-    String cut = Excerpt.start(plain, MAX_MESSAGE);
-    String remedy;
-    if (message.contains("violates PodSecurity")) {
-      remedy =
-          "Label namespace %s with pod-security.kubernetes.io/enforce=privileged."
-              .formatted(namespace);
-    } else if (message.contains("exceeded quota")) {
-      remedy = "Raise that ResourceQuota of namespace %s, or remove it.".formatted(namespace);
-    } else {
-      remedy = "Allow the data plane's pods in namespace %s.".formatted(namespace);
-    }
-    return (cut.endsWith(".") ? cut : cut + ".") + " " + remedy;
+        .map(e -> PodRefusal.explained(e.getMessage(), namespace));
   }
 }

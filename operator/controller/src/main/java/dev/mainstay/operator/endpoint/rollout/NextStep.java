@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -64,14 +65,21 @@ public final class NextStep {
    * configuration is gone.
    */
   public Outcome after(Verdict verdict, Set<Component> damaged) {
+    return after(verdict, damaged, _ -> new Verdict.Allow());
+  }
+
+  /** The same for a step that is carried out. {@code dryRun}: as for {@link Admission}. */
+  public Outcome after(
+      Verdict verdict, Set<Component> damaged, Function<Component, Verdict> dryRun) {
     return switch (verdict) {
       case Verdict.Reject r -> instead(new Step.Stop(r.reason(), r.message() + unmet()));
       case Verdict.Hold h when h.reason() == EndpointReason.WAITING_FOR_AGENTS -> {
-        Step step = Rollout.agents(states.agents(damaged));
+        RolloutState state = states.agents(damaged);
+        Step step = Admission.checked(state, Rollout.agents(state), dryRun);
         yield instead(step instanceof Step.Done ? new Step.Wait(h.reason(), h.message()) : step);
       }
       case Verdict.Hold h -> instead(new Step.Wait(h.reason(), h.message() + unmet()));
-      case Verdict.Allow a -> switched(states.all(damaged));
+      case Verdict.Allow a -> switched(states.all(damaged), dryRun);
     };
   }
 
@@ -113,10 +121,12 @@ public final class NextStep {
         .filter(node -> !node.isEmpty());
   }
 
-  private Outcome switched(RolloutState state) {
-    Step step = Rollout.next(state);
+  private Outcome switched(RolloutState state, Function<Component, Verdict> dryRun) {
     SwitchoverStatus before = running();
     boolean moving = before != null && before.run() != null && before.run().endedAt() == null;
+    Step due = Rollout.next(state);
+    Step step =
+        moving && due instanceof Step.HandOver ? due : Admission.checked(state, due, dryRun);
     if (ProviderChange.isPending(state) && !moving) {
       return instead(step);
     }

@@ -81,17 +81,19 @@ final class ProviderChange {
     return former;
   }
 
+  static boolean endsKeepalived(RolloutState s, String node) {
+    return NodeConfig.read(s.nodeConfigs().getOrDefault(node, "")).runsVrrp()
+        && !NodeConfig.read(Peers.wanted(s, node)).runsVrrp()
+        // While kube-vip runs, keepalived only waits for it.
+        && s.templates().keySet().stream().noneMatch(Component::further);
+  }
+
   /**
    * A member that is down may go on running keepalived, and would take the address as soon as the
    * last one of the others stops. Without any holder there is nothing to lose.
    */
   static Optional<Step> mayNotEndKeepalived(RolloutState s, String node) {
-    boolean ends =
-        NodeConfig.read(s.nodeConfigs().getOrDefault(node, "")).runsVrrp()
-            && !NodeConfig.read(Peers.wanted(s, node)).runsVrrp()
-            // While kube-vip runs, keepalived only waits for it.
-            && s.templates().keySet().stream().noneMatch(Component::further);
-    return ends && !s.holders().isEmpty()
+    return endsKeepalived(s, node) && !s.holders().isEmpty()
         ? Peers.silent(s)
             .map(
                 down ->

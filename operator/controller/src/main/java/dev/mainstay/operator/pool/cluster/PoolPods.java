@@ -2,6 +2,7 @@ package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.MirrorPods;
+import dev.mainstay.operator.kube.PodDryRuns;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;
 import dev.mainstay.operator.pool.dataplane.PodUpdate;
@@ -10,6 +11,8 @@ import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
+import dev.mainstay.operator.status.PoolReason;
+import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.rollout.Reminders;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -37,6 +40,7 @@ public final class PoolPods {
   private final KubernetesClient client;
   private final OperandSettings settings;
   private final Clock clock;
+  private final PodDryRuns dryRuns;
   private final LongSupplier nanos;
   private final Map<String, Reminders> reminders = new HashMap<>();
 
@@ -58,6 +62,7 @@ public final class PoolPods {
     this.settings = settings;
     this.clock = clock;
     this.nanos = nanos;
+    this.dryRuns = new PodDryRuns(client, nanos, PoolReason.ROLLING, PoolReason.POD_REFUSED);
   }
 
   public void read() {
@@ -121,12 +126,12 @@ public final class PoolPods {
     }
   }
 
-  /** Applies the DaemonSet, or replaces one outdated pod. Returns whether there are such pods. */
-  public boolean update(PoolNodes nodes, PoolSlot slot) {
+  /** Applies the DaemonSet, or replaces one outdated pod. Returns Allow if there is none. */
+  public Verdict update(PoolNodes nodes, PoolSlot slot) {
     Pool pool = nodes.pool();
     if (nodes.all().isEmpty()) {
       delete(pool);
-      return false;
+      return new Verdict.Allow();
     }
     Workload wanted = PoolDaemonSet.of(nodes, slot, settings);
     DaemonSet set = wanted.daemonSet();
@@ -135,16 +140,20 @@ public final class PoolPods {
       applied.put(pool.name(), Applied.of(set, ServerSideApply.apply(client, set)));
     }
     PodUpdate update = PodUpdate.of(nodes, of(pool, pods), wanted.templateHash(), clock.instant());
-    update
-        .next()
-        .ifPresent(
-            name -> {
-              LOG.atInfo()
-                  .addKeyValue("name", pool.name())
-                  .log("pod {} deleted, its replacement takes the new template", name);
-              client.pods().inNamespace(settings.namespace()).withName(name).delete();
-            });
-    return update.outdated();
+    if (update.next().isPresent()) {
+      Verdict admitted = dryRuns.mayReplacePodOf(set);
+      if (!(admitted instanceof Verdict.Allow)) {
+        return admitted;
+      }
+      String name = update.next().get();
+      LOG.atInfo()
+          .addKeyValue("name", pool.name())
+          .log("pod {} deleted, its replacement takes the new template", name);
+      client.pods().inNamespace(settings.namespace()).withName(name).delete();
+    }
+    return update.outdated()
+        ? new Verdict.Hold(PoolReason.ROLLING, "its pods are replaced, one at a time.")
+        : new Verdict.Allow();
   }
 
   public void delete(Pool pool) {

@@ -57,6 +57,8 @@ public final class PoolDaemonSet {
             // For addresses and nftables, for ARP, and for noticing a lost address in time.
             .withSecurityContext(Operand.user(0, "NET_ADMIN", "NET_RAW", "SYS_NICE").build());
     pod.addToContainers(NodeAgent.serving(agent, slot.statusPort()).build());
+    // The default type may not make the kernel load the modules of the port filter.
+    Operand.setSeLinuxType(pod, settings.seLinuxType());
     List<String> names = nodes.all().stream().map(Node::name).toList();
     PodSpec placed = Operand.onNodes(pod, Operand.places(null, names), settings.pullSecrets());
     // With the priority of an endpoint's pods, a pool could take the operator's room on a small

@@ -9,6 +9,7 @@ import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
             .problem()
             .filter(_ -> !state.pool().deleted())
             .or(this::secretRefused)
+            .or(this::podRefused)
             .or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
     Line available = available();
@@ -59,6 +61,12 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
 
   private Optional<Problem> secretRefused() {
     return state.secretRefusal().map(cause -> problem(PoolReason.SECRET_WRITE_FORBIDDEN, cause));
+  }
+
+  private Optional<Problem> podRefused() {
+    return state.rollout() instanceof Verdict.Reject refusal
+        ? Optional.of(problem(PoolReason.POD_REFUSED, refusal.message()))
+        : Optional.empty();
   }
 
   private Optional<Problem> inUse() {
@@ -110,8 +118,8 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
               "the endpoint's address has no holder. See: kubectl describe controlplaneendpoint "
                   + state.pool().spec().controlPlaneEndpoint()));
     }
-    return state.replacing()
-        ? Optional.of(problem(PoolReason.ROLLING, "its pods are replaced, one at a time."))
+    return state.rollout() instanceof Verdict.Hold hold
+        ? Optional.of(problem(PoolReason.ROLLING, hold.message()))
         : Optional.empty();
   }
 

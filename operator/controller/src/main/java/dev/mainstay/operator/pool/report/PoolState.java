@@ -7,6 +7,7 @@ import dev.mainstay.operator.pool.plan.PoolCapacity;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
+import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  *
  * @param users by address in use, its Services
  * @param next the configuration that was written; empty without a slot
- * @param replacing whether pods run an old template
+ * @param rollout Hold while pods run an old template, and Reject if new ones would be refused
  * @param secretRefusal why the Secret that new agents need cannot be written
  */
 public record PoolState(
@@ -27,7 +28,7 @@ public record PoolState(
     SortedMap<IpAddress, List<Request>> users,
     List<HolderStatus> holdings,
     Optional<PoolConfig> next,
-    boolean replacing,
+    Verdict rollout,
     Optional<String> secretRefusal) {
   public Pool pool() {
     return capacity.pool();
@@ -62,7 +63,7 @@ public record PoolState(
   /** Whether nothing will change only because time passes. */
   public boolean atRest() {
     PoolNodes nodes = capacity.nodes();
-    return !replacing
+    return rollout instanceof Verdict.Allow
         && (next.isEmpty() || next.equals(pool().config()))
         && holdings.stream().noneMatch(HolderStatus::settling)
         && nodes.current().containsAll(nodes.reports().keySet());

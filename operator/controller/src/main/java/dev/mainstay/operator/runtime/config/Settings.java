@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param images that the operands may run
  * @param pullSecrets names of the Secrets of that namespace with which the operands' images are
  *     pulled
- * @param seLinuxType of the pods with host folders; empty for the default of the runtime
+ * @param seLinuxType of the pods that use host directories or nftables; empty for the default of
+ *     the runtime
  * @param httpPort of the pages, on the node's network
  * @param apiPort of the API servers on the nodes; used only to find a server for the operator
  *     itself
@@ -122,7 +123,7 @@ public record Settings(
 
   /** Empty while the chart has address pools turned off. */
   public Optional<PoolSettings> pools() {
-    var operands = new OperandSettings(namespace, images.standard(), pullSecrets);
+    var operands = new OperandSettings(namespace, images.standard(), pullSecrets, seLinuxType);
     return Optional.of(
             new PoolSettings(addressPools == AddressPools.ALL, operands, apiPort, httpPort))
         .filter(_ -> addressPools != AddressPools.OFF);

@@ -8,9 +8,9 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.cluster.Drift;
-import dev.mainstay.operator.endpoint.cluster.PodRefusals;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.kube.PodRefusal;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +51,7 @@ class EndpointEdgesTest {
   void podRefusalHasRemedyAndNoRandomName() {
     // When
     String text =
-        PodRefusals.explained(
+        PodRefusal.explained(
             "Error creating: pods \"mainstay-main-vip-x7k2p\" is forbidden: violates PodSecurity"
                 + " \"baseline:latest\": host namespaces (hostNetwork=true)",
             "mainstay-system");
@@ -63,7 +63,7 @@ class EndpointEdgesTest {
                 + " (hostNetwork=true). Label namespace mainstay-system with"
                 + " pod-security.kubernetes.io/enforce=privileged.");
     assertThat(
-            PodRefusals.explained(
+            PodRefusal.explained(
                 "Error creating: pods \"a\" is forbidden: exceeded quota: few", "ns"))
         .contains("ResourceQuota of namespace ns");
   }

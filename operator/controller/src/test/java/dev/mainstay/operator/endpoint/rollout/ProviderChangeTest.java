@@ -5,7 +5,10 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Apply;
@@ -117,6 +120,21 @@ class ProviderChangeTest {
     assertThat(next()).isEqualTo(new EndPredecessor(Set.of(KUBE_VIP)));
   }
 
+  @Test
+  void keepalivedStaysWhileKubeVipWouldBeRefused() {
+    // Given
+    write(KEEPALIVED, KEEPALIVED, KEEPALIVED);
+    var refused = new Verdict.Reject(EndpointReason.POD_REFUSED, "a quota");
+
+    // When
+    Step step =
+        Admission.checked(state(), next(), c -> c.equals(KUBE_VIP) ? refused : new Verdict.Allow());
+
+    // Then
+    assertThat(next()).isInstanceOf(WriteConfig.class);
+    assertThat(step).isInstanceOf(Step.Stop.class);
+  }
+
   private void write(String... texts) {
     for (int i = 0; i < texts.length; i++) {
       cluster.written.put(NAMES.get(i), texts[i]);
@@ -124,6 +142,10 @@ class ProviderChangeTest {
   }
 
   private Step next() {
+    return Rollout.next(state());
+  }
+
+  private RolloutState state() {
     boolean toKubeVip = !wanted.contains("vrrp_instance");
     Component mover =
         toKubeVip || cluster.templates.containsKey(KUBE_VIP) ? KUBE_VIP : Component.VIP;
@@ -144,6 +166,6 @@ class ProviderChangeTest {
     }
     Set<Component> further = toKubeVip ? Set.of(KUBE_VIP) : Set.of();
     String doubt = cluster.contested.isEmpty() ? "" : "Two nodes have it.";
-    return Rollout.next(cluster.state(further, nodes, doubt, texts, holding));
+    return cluster.state(further, nodes, doubt, texts, holding);
   }
 }

@@ -93,7 +93,7 @@ class PodUpdateTest {
   }
 
   private Workload workload(String pool) {
-    var settings = new OperandSettings("mainstay-system", "example.com/dataplane:1", List.of());
+    var settings = new OperandSettings("mainstay-system", "example.com/dataplane:1", List.of(), "");
     return PoolDaemonSet.of(sim.capacity(pool).nodes(), new PoolSlot(0), settings);
   }
 
