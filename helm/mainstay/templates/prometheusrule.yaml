@@ -267,6 +267,14 @@ groups:
       summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not survive the loss of one more node.
       description: A node is down or cannot take the address over. Take no other node down before it is back; the condition FaultTolerant has the details.
       runbook_url: {{ $docs }}/alerts.md#mainstayendpointnotfaulttolerant
+  - alert: MainstayServiceAccountKeysDiffer
+    expr: max by (kind, name) (mainstay_condition{type="TokensAccepted",status="False"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The API servers behind ControlPlaneEndpoint {{ "{{ $labels.name }}" }} do not accept the same service account tokens.
+      description: Some requests of pods can fail with 401. The condition TokensAccepted names the node.
+      runbook_url: {{ $docs }}/alerts.md#mainstayserviceaccountkeysdiffer
   - alert: MainstayColdStartUnsafe
     expr: max by (kind, name) (mainstay_condition{type="ColdStartSafe",status="False"}) == 1
     for: 15m

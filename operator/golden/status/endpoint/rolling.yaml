@@ -147,3 +147,9 @@ conditions:
   message: "The operator can go on by itself."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
+- type: "TokensAccepted"
+  status: "Unknown"
+  reason: "NotObserved"
+  message: "Too few API servers have answered the operator's token to compare them."
+  observedGeneration: 1
+  lastTransitionTime: "2026-01-01T00:00:00Z"

@@ -45,9 +45,11 @@ class SilenceE2E {
       mainstay.awaitSafe(SharedCluster.LONG);
       var _ =
           mainstay.awaitEndpoint(
-              "scheduler and controller manager have recovered from earlier scenarios",
+              "the control plane has recovered from earlier scenarios",
               SharedCluster.LONG,
-              e -> Conditions.status(e, "ComponentsHealthy").equals("True"));
+              e ->
+                  Conditions.status(e, "ComponentsHealthy").equals("True")
+                      && Conditions.status(e, "TokensAccepted").equals("True"));
       Waiting.sleep(AFTER_SETTLING);
       EtcdTopologyStatus before = mainstay.topology().getStatus().withoutReadings();
       ControlPlaneEndpointStatus endpoint = withoutHeartbeat(mainstay);

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.runtime;
 
+import dev.mainstay.operator.endpoint.observe.TokenWatch;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
 import dev.mainstay.operator.kube.PeriodicTask;
@@ -65,7 +66,9 @@ public final class Main {
   Main(Settings settings, Supplier<Config> api, LongSupplier nanos) {
     this.settings = settings;
     this.api = api;
-    probes = new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile());
+    var tokens = new TokenWatch(server -> servers().tryToken(server), nanos);
+    probes =
+        new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile(), tokens);
     leader = new LeaderParts(settings, probes);
     leaderWatch = new LeaderWatch(settings, probes.clock, nanos);
     readiness =
@@ -103,6 +106,7 @@ public final class Main {
       probes.watchTargets();
     }
     try (var _ = leaderWatch.start(this::servers, this::leading);
+        var _ = probes.checkTokens(this::leading);
         HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
       if (known) {
         readiness.reached();

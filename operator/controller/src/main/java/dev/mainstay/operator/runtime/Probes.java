@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.observe.TokenWatch;
 import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
 import dev.mainstay.operator.etcd.client.GrpcEtcdClient;
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class Probes implements AutoCloseable {
   private static final Duration STALE_AFTER = Duration.ofMinutes(3);
   private static final Duration CERTIFICATE_ROUND = Duration.ofSeconds(5);
+  private static final Duration TOKEN_ROUND = Duration.ofSeconds(2);
   private static final Duration COMPONENT_ROUND = Duration.ofSeconds(2);
 
   final LongSupplier nanos;
@@ -69,6 +71,7 @@ final class Probes implements AutoCloseable {
   private final PeriodicTask certificateReads;
   final ComponentWatch components;
   private final PeriodicTask componentChecks;
+  private final TokenWatch tokens;
   final MetricsPort etcdMetrics;
   final CureNotes cures;
   final EtcdMonitors etcd;
@@ -83,8 +86,10 @@ final class Probes implements AutoCloseable {
       Settings settings,
       LongSupplier nanos,
       BooleanSupplier apiReachable,
-      Supplier<@Nullable String> clusterCa) {
+      Supplier<@Nullable String> clusterCa,
+      TokenWatch tokens) {
     this.nanos = nanos;
+    this.tokens = tokens;
     targets = new Targets(settings.stateDir(), json);
     var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
     observer = new EndpointObserver(settings.node(), threads, fetcher, clock, nanos);
@@ -112,7 +117,8 @@ final class Probes implements AutoCloseable {
                 threads),
             nanos);
     surroundings =
-        new Surroundings(threads, nanos, certificates, components::health, observer::changed);
+        new Surroundings(
+            threads, nanos, certificates, components::health, tokens::line, observer::changed);
     etcdMetrics =
         new MetricsPort(
             settings.etcdMetricsPort(),
@@ -181,6 +187,18 @@ final class Probes implements AutoCloseable {
     if (components.refresh(nodes)) {
       observer.endpoints().forEach(observer::changed);
     }
+  }
+
+  /** Only the leader asks, because only the status shows the result. */
+  PeriodicTask checkTokens(BooleanSupplier leading) {
+    return new PeriodicTask(
+        "tokens",
+        TOKEN_ROUND,
+        () -> {
+          if (tokens.refresh(leading.getAsBoolean() ? apiServers() : Map.of())) {
+            observer.endpoints().forEach(observer::changed);
+          }
+        });
   }
 
   CertificateDates certificateDates() {

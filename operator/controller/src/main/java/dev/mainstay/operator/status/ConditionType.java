@@ -10,6 +10,7 @@ public enum ConditionType {
   HOLDER_UNIQUE("HolderUnique"),
   BACKENDS_HEALTHY("BackendsHealthy"),
   COMPONENTS_HEALTHY("ComponentsHealthy"),
+  TOKENS_ACCEPTED("TokensAccepted"),
   CONFIGURATION_APPLIED("ConfigurationApplied"),
   COLD_START_SAFE("ColdStartSafe"),
   CERTIFICATE_COVERS_ENDPOINT("CertificateCoversEndpoint"),

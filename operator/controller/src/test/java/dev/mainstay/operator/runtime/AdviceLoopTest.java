@@ -38,6 +38,7 @@ class AdviceLoopTest {
           EndpointReason.CERTIFICATE_EXPIRED,
           EndpointReason.AUTHORITY_EXPIRING,
           EndpointReason.COMPONENT_DOWN,
+          EndpointReason.KEYS_DIFFER,
           EndpointReason.OTHER_SERVER_NAMED,
           EndpointReason.ANONYMOUS_ACCESS_OFF,
           EndpointReason.HEALTH_CHECK_FORBIDDEN,

@@ -135,6 +135,10 @@ final class OperatorLoop implements AutoCloseable {
     return pages.page(server, "/metrics", "", Duration.ofSeconds(10)).orElse("");
   }
 
+  int apiPort() {
+    return settings.apiPort();
+  }
+
   FakeEtcd etcd() {
     return cluster.etcd();
   }

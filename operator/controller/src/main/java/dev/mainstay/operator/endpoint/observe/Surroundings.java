@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.status.Line;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -35,6 +37,7 @@ public final class Surroundings {
   private final Consumer<String> onChange;
   private final CertificateWatch certificates;
   private final Supplier<ComponentHealth> components;
+  private final Supplier<Optional<Line>> tokens;
   private final AddressProbe addresses = new AddressProbe();
   private final Map<String, Asked> byEndpoint = new HashMap<>();
 
@@ -50,9 +53,11 @@ public final class Surroundings {
       LongSupplier nanos,
       CertificateWatch certificates,
       Supplier<ComponentHealth> components,
+      Supplier<Optional<Line>> tokens,
       Consumer<String> onChange) {
     this.certificates = certificates;
     this.components = components;
+    this.tokens = tokens;
     this.threads = threads;
     this.nanos = nanos;
     this.onChange = onChange;
@@ -93,6 +98,7 @@ public final class Surroundings {
    *     text if it is free
    * @param dates of all certificates that this replica knows, also from earlier questions
    * @param components on the nodes of {@link Question#apiServers}
+   * @param tokens as {@link TokenWatch#line}
    */
   public record Findings(
       Map<String, Set<IpAddress>> certificates,
@@ -101,7 +107,8 @@ public final class Surroundings {
       Map<IpAddress, AddressProbe.Use> uses,
       Map<Integer, String> listening,
       CertificateDates dates,
-      ComponentHealth components) {
+      ComponentHealth components,
+      Optional<Line> tokens) {
     public static final Findings NONE =
         new Findings(
             Map.of(),
@@ -110,7 +117,8 @@ public final class Surroundings {
             Map.of(),
             Map.of(),
             CertificateDates.NONE,
-            ComponentHealth.NONE);
+            ComponentHealth.NONE,
+            Optional.empty());
 
     public Findings {
       certificates = Map.copyOf(certificates);
@@ -120,8 +128,9 @@ public final class Surroundings {
       listening = Map.copyOf(listening);
     }
 
-    Findings with(CertificateDates newer, ComponentHealth health) {
-      return new Findings(certificates, expiries, resolved, uses, listening, newer, health);
+    Findings with(CertificateDates newer, ComponentHealth health, Optional<Line> accepted) {
+      return new Findings(
+          certificates, expiries, resolved, uses, listening, newer, health, accepted);
     }
   }
 
@@ -148,7 +157,8 @@ public final class Surroundings {
       threads.execute(() -> answered(endpoint, question, ask(question)));
     }
     // The findings may be from the last time that this replica led, before a renewal.
-    return last.found().with(dates, components.get().on(question.apiServers().keySet()));
+    return last.found()
+        .with(dates, components.get().on(question.apiServers().keySet()), tokens.get());
   }
 
   /**
@@ -219,6 +229,7 @@ public final class Surroundings {
         uses,
         listening,
         certificates.dates(question.apiServers().keySet()),
-        ComponentHealth.NONE);
+        ComponentHealth.NONE,
+        Optional.empty());
   }
 }

@@ -15,6 +15,7 @@ import static dev.mainstay.operator.status.ConditionType.READY;
 import static dev.mainstay.operator.status.ConditionType.RECONCILING;
 import static dev.mainstay.operator.status.ConditionType.SERVICE_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.STALLED;
+import static dev.mainstay.operator.status.ConditionType.TOKENS_ACCEPTED;
 
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
@@ -30,6 +31,7 @@ import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.TokenAnswer;
 import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.Step;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The conditions of a ControlPlaneEndpoint. Every reconcile sets all of them. */
 final class Conditions {
-  /** All conditions. The resource always has each of them. */
+  /** All conditions. The resource always has each of them. Released CRDs allow no more than 16. */
   static final List<ConditionType> TYPES =
       List.of(
           READY,
@@ -56,6 +58,7 @@ final class Conditions {
           HOLDER_UNIQUE,
           BACKENDS_HEALTHY,
           COMPONENTS_HEALTHY,
+          TOKENS_ACCEPTED,
           CONFIGURATION_APPLIED,
           COLD_START_SAFE,
           CERTIFICATE_COVERS_ENDPOINT,
@@ -117,6 +120,10 @@ final class Conditions {
               seen.nodes().keySet(),
               seen.surroundings().certificates(),
               seen.cluster().layout()));
+    }
+    Optional<Line> tokens = seen.surroundings().tokens();
+    if (tokens.isPresent() || !set.knows(TOKENS_ACCEPTED)) {
+      put(set, TOKENS_ACCEPTED, tokens.orElse(TokenAnswer.NOT_COMPARED));
     }
     CertificateDates dates = seen.surroundings().dates();
     if (!dates.pending() || !set.knows(CERTIFICATES_VALID)) {

@@ -110,9 +110,12 @@ final class EventTexts {
     return news;
   }
 
-  /** ComponentsHealthy is Unknown while replicas restart, and may be False from the beginning. */
+  /**
+   * These two are Unknown while replicas or servers restart, and may be False from the beginning.
+   */
   private static boolean isNews(@Nullable Condition before, Condition now) {
-    if (!now.type().equals(ConditionType.COMPONENTS_HEALTHY.text())) {
+    if (!now.type().equals(ConditionType.COMPONENTS_HEALTHY.text())
+        && !now.type().equals(ConditionType.TOKENS_ACCEPTED.text())) {
       return turned(before, now.status());
     }
     boolean wasDown = before != null && before.status().equals("False");

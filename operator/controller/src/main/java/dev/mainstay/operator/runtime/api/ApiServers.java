@@ -1,6 +1,7 @@
 package dev.mainstay.operator.runtime.api;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.TokenAnswer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,6 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +46,8 @@ public record ApiServers(
    * seconds.
    */
   static final Duration TIMEOUT = Duration.ofMillis(2500);
+
+  private static final Pattern KEY_ID = Pattern.compile("\"kid\":\\s*\"([^\"]+)\"");
 
   /**
    * The addresses to try, from those of each node. A server's certificate usually has only the
@@ -110,20 +115,45 @@ public record ApiServers(
 
   /** Whether the client's server answers and can read from etcd. */
   static boolean ready(KubernetesClient client) throws InterruptedException {
+    return get(client, "readyz").filter(answer -> answer.code() == 200).isPresent();
+  }
+
+  /**
+   * Asks for the public keys, which every service account may read by default. Empty if the server
+   * is silent or fails.
+   */
+  public Optional<TokenAnswer> tryToken(IpAddress server) {
+    try (KubernetesClient client = client(url(server))) {
+      return get(client, "openid/v1/jwks")
+          .filter(answer -> Set.of(200, 401, 403, 404).contains(answer.code()))
+          .map(
+              answer ->
+                  new TokenAnswer(answer.code() != 401, keyIds(String.valueOf(answer.body()))));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private static Set<String> keyIds(String page) {
+    return KEY_ID.matcher(page).results().map(id -> id.group(1)).collect(Collectors.toSet());
+  }
+
+  private static Optional<HttpResponse<String>> get(KubernetesClient client, String path)
+      throws InterruptedException {
     HttpRequest request =
         client
             .getHttpClient()
             .newHttpRequestBuilder()
-            .uri(client.getMasterUrl() + "readyz")
+            .uri(client.getMasterUrl() + path)
             .timeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .build();
     var answer = client.getHttpClient().sendAsync(request, String.class);
     try {
-      HttpResponse<String> response = answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      return response.code() == 200;
+      return Optional.of(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException | TimeoutException e) {
       answer.cancel(true);
-      return false;
+      return Optional.empty();
     }
   }
 

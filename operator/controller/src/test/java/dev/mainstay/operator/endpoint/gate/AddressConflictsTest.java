@@ -20,6 +20,7 @@ import dev.mainstay.operator.status.Verdict;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -223,7 +224,14 @@ class AddressConflictsTest {
 
   private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
     return new Surroundings.Findings(
-        Map.of(), Map.of(), Map.of(), uses, Map.of(), CertificateDates.NONE, ComponentHealth.NONE);
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        uses,
+        Map.of(),
+        CertificateDates.NONE,
+        ComponentHealth.NONE,
+        Optional.empty());
   }
 
   private static String text(Verdict verdict) {

@@ -125,7 +125,8 @@ class EditPolicyTest {
                     Map.of(),
                     Map.of(),
                     CertificateDates.NONE,
-                    ComponentHealth.NONE));
+                    ComponentHealth.NONE,
+                    Optional.empty()));
     if (user.equals("kubelet")) {
       snapshot.report("cp-1", report(server));
     } else {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,7 +110,13 @@ class CertificateWatchTest {
   void leaderAsksAtOnceWhenASilentServerIsBack() {
     // Given a clock that stands still
     var surroundings =
-        new Surroundings(Runnable::run, () -> 0, watch, () -> ComponentHealth.NONE, endpoint -> {});
+        new Surroundings(
+            Runnable::run,
+            () -> 0,
+            watch,
+            () -> ComponentHealth.NONE,
+            Optional::empty,
+            endpoint -> {});
     answering = false;
     surroundings.look("main", question());
     answering = true;
@@ -155,7 +162,12 @@ class CertificateWatchTest {
     // Given
     var surroundings =
         new Surroundings(
-            Runnable::run, nanos::get, watch, () -> ComponentHealth.NONE, endpoint -> {});
+            Runnable::run,
+            nanos::get,
+            watch,
+            () -> ComponentHealth.NONE,
+            Optional::empty,
+            endpoint -> {});
     surroundings.look("main", question());
     TestTls.show(tls, "server");
     Instant renewed = nextAnswer();

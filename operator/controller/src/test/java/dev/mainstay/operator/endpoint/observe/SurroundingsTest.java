@@ -6,6 +6,7 @@ import dev.mainstay.operator.status.ComponentHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,7 @@ class SurroundingsTest {
           nanos::get,
           new CertificateWatch(6443, served -> List.of(), nanos::get),
           () -> ComponentHealth.NONE,
+          Optional::empty,
           endpoint -> {});
 
   /** Only monotonic time counts, so changes of the system clock have no effect. */

@@ -42,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -277,7 +278,8 @@ final class ObservedCluster {
                 Map.of(),
                 Map.of(),
                 new CertificateDates(dates, List.of()),
-                ComponentHealth.NONE));
+                ComponentHealth.NONE,
+                Optional.empty()));
     return StatusFactory.status(
         snapshot.build(),
         new Outcome(plan, new Rendering(LB, keepalived), step, null),

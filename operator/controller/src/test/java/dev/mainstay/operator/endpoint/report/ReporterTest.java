@@ -35,6 +35,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -228,7 +229,14 @@ class ReporterTest {
             .at(time)
             .surroundings(
                 new Findings(
-                    Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), dates, ComponentHealth.NONE))
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    dates,
+                    ComponentHealth.NONE,
+                    Optional.empty()))
             .build();
     return status(reporter.report(seen, memory, outcome(seen, new Step.Done())));
   }

@@ -1,0 +1,69 @@
+package dev.mainstay.operator.endpoint.observe;
+
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.TokenAnswer;
+import dev.mainstay.operator.status.Truth;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds an API server that refuses the tokens of the others. It passes every health check, and only
+ * pods notice it. One thread refreshes, and any may read.
+ */
+public final class TokenWatch {
+  private static final Duration AT_REST = Duration.ofSeconds(45);
+  private static final Duration IN_DOUBT = Duration.ofSeconds(15);
+
+  private final Function<IpAddress, Optional<TokenAnswer>> source;
+  private final LongSupplier nanos;
+  private @Nullable Round last;
+  private volatile Optional<Line> line = Optional.empty();
+
+  private record Round(long at, Truth result) {}
+
+  /** {@code source}: asks one API server, with a time limit. */
+  public TokenWatch(Function<IpAddress, Optional<TokenAnswer>> source, LongSupplier nanos) {
+    this.source = source;
+    this.nanos = nanos;
+  }
+
+  /** The condition TokensAccepted; empty before the first result. */
+  public Optional<Line> line() {
+    return line;
+  }
+
+  /**
+   * Asks if that is due, and returns whether there is a new result. Without servers it forgets the
+   * old one.
+   */
+  public boolean refresh(Map<String, IpAddress> servers) {
+    if (servers.isEmpty()) {
+      last = null;
+      line = Optional.empty();
+      return false;
+    }
+    Round before = last;
+    boolean doubted = before != null && before.result() != Truth.TRUE;
+    if (before != null
+        && nanos.getAsLong() - before.at() < (doubted ? IN_DOUBT : AT_REST).toNanos()) {
+      return false;
+    }
+    Map<String, TokenAnswer> answers = new HashMap<>();
+    servers.forEach(
+        (node, address) -> source.apply(address).ifPresent(answer -> answers.put(node, answer)));
+    Line found = TokenAnswer.compare(answers, servers.size());
+    last = new Round(nanos.getAsLong(), found.truth());
+    // A fault takes two rounds, because a server that starts may refuse a token for a moment.
+    if ((found.truth() != Truth.TRUE && !doubted) || line.equals(Optional.of(found))) {
+      return false;
+    }
+    line = Optional.of(found);
+    return true;
+  }
+}
