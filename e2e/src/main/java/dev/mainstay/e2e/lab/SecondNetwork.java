@@ -53,6 +53,10 @@ public final class SecondNetwork implements AutoCloseable {
         .strip();
   }
 
+  public String gateway() {
+    return subnet.address(1);
+  }
+
   /** Returns a free address in this network. */
   public String virtualIp() {
     return subnet.address(100);

@@ -13,6 +13,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.SecondNetwork;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KubeVip;
 import dev.mainstay.e2e.support.SharedCluster;
@@ -81,7 +82,7 @@ class GuidesE2E {
   }
 
   @Test
-  void existingClusterChangesToVirtualIp() {
+  void existingClusterWithDefaultRouteElsewhereChangesToVirtualIp() {
     // Given
     cluster =
         KubeadmCluster.named(NAME)
@@ -91,6 +92,10 @@ class GuidesE2E {
             .certificateWithoutVirtualIps()
             .start();
     var guide = new Guide("existing-cluster.md", cluster);
+    SecondNetwork other = cluster.secondNetwork(); // removed with the cluster
+    cluster
+        .nodes()
+        .forEach(node -> guide.run("ip route replace default via " + other.gateway(), node));
     guide.prepareInstallation();
 
     // When
@@ -99,6 +104,13 @@ class GuidesE2E {
     }
 
     // Then
+    for (LabNode node : cluster.controlPlaneNodes()) {
+      assertThat(guide.run("ip route show default", node)).contains(other.gateway());
+      assertThat(
+              guide.run(
+                  "kubectl --kubeconfig /etc/kubernetes/scheduler.conf get --raw /version", node))
+          .contains("gitVersion");
+    }
     Guide.awaitProduction(cluster);
     mainstay = Mainstay.installed(cluster);
     assertThat(Conditions.status(mainstay.endpoint(), "ColdStartSafe")).isEqualTo("True");

@@ -208,7 +208,7 @@ class SecondEndpointE2E {
     awaitReady();
   }
 
-  /** The message contains the commands that add the address to the certificate. */
+  /** The message names the commands that add the address to the certificate. */
   @Tag("whole")
   @Test
   void reportsAddressMissingInCertificate() {
@@ -221,7 +221,7 @@ class SecondEndpointE2E {
     awaitCondition(
         "CertificateCoversEndpoint",
         "AddressNotInCertificate",
-        m -> m.contains(address) && m.contains("kubeadm init phase certs apiserver"));
+        m -> m.contains(address) && m.contains("step 1 of docs/existing-cluster.md"));
   }
 
   private static String yaml(String fields) {

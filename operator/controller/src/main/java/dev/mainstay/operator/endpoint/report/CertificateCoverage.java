@@ -64,13 +64,10 @@ final class CertificateCoverage {
   private static String remedy(String addresses, Layout layout) {
     return switch (layout) {
       case KUBEADM ->
-          ("Once: kubectl -n kube-system get configmap kubeadm-config -o"
-                  + " jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml; add %s to"
-                  + " apiServer.certSANs in it; kubeadm init phase upload-config kubeadm --config"
-                  + " kubeadm.yaml. Then with that file on each of these nodes, one after the other: mv"
-                  + " /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root/ &&"
-                  + " kubeadm init phase certs apiserver --config kubeadm.yaml. The API server reads the"
-                  + " new certificate by itself within a minute.")
+          ("On each of these nodes, one after the other, add %s to apiServer.certSANs with the"
+                  + " commands in step 1 of docs/existing-cluster.md. They check that the new certificate"
+                  + " keeps every name and address. kubeadm init phase certs apiserver alone can drop the"
+                  + " API server's own address.")
               .formatted(addresses);
       case K3S, RKE2 ->
           "On each server, one after the other: add %s to tls-san in %s."

@@ -29,7 +29,7 @@ class CertificateCoverageTest {
   }
 
   @Test
-  void missingAddressIsNamedWithServersAndCommands() {
+  void missingAddressIsNamedWithServersAndGuide() {
     // When
     Line line =
         ofKubeadm(
@@ -39,10 +39,8 @@ class CertificateCoverageTest {
     assertThat(line.truth()).isEqualTo(Truth.FALSE);
     assertThat(line.message())
         .startsWith("The API server's certificate lacks virtual IP 192.0.2.101 on cp-1:")
-        .contains(
-            "add 192.0.2.101 to apiServer.certSANs",
-            "kubeadm init phase certs apiserver --config kubeadm.yaml",
-            "kubeadm init phase upload-config kubeadm --config kubeadm.yaml");
+        .contains("add 192.0.2.101 to apiServer.certSANs", "step 1 of docs/existing-cluster.md")
+        .doesNotContain("mv /etc/kubernetes");
     assertThat(line.message().length()).isLessThan(2048);
   }
 
