@@ -178,12 +178,7 @@ final class Probes implements AutoCloseable {
   /** The nodes of etcd count too, because the drain guard also works without an endpoint. */
   private void checkComponents() {
     Map<String, IpAddress> nodes = apiServers();
-    targets.etcd().stream()
-        .flatMap(config -> config.targets().nodes().stream())
-        .forEach(
-            node ->
-                IpAddress.parse(node.address())
-                    .ifPresent(at -> nodes.putIfAbsent(node.name(), at)));
+    targets.etcdNodes().forEach(nodes::putIfAbsent);
     if (components.refresh(nodes)) {
       observer.endpoints().forEach(observer::changed);
     }

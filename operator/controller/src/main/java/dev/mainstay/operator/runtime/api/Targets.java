@@ -78,24 +78,39 @@ public final class Targets {
     return now.endpoints();
   }
 
-  /** The addresses of the endpoints' nodes, by name. A dual-stack node has two. */
+  /**
+   * The addresses of the endpoints' nodes, or else of etcd's, by name. A dual-stack node has two.
+   */
   public Map<String, List<IpAddress>> nodeAddresses() {
     Saved saved = now;
-    Map<String, List<IpAddress>> addresses = new LinkedHashMap<>();
-    for (EndpointTargets endpoint : saved.endpoints()) {
-      endpoint
-          .nodes()
-          .forEach(
-              (name, address) ->
-                  addresses.putIfAbsent(
-                      name,
-                      Stream.concat(
-                              Stream.of(address),
-                              saved.internalIps().getOrDefault(name, List.of()).stream())
-                          .distinct()
-                          .toList()));
+    Map<String, IpAddress> nodes = new LinkedHashMap<>();
+    saved.endpoints().forEach(endpoint -> endpoint.nodes().forEach(nodes::putIfAbsent));
+    if (nodes.isEmpty()) {
+      nodes.putAll(etcdNodes());
     }
+    Map<String, List<IpAddress>> addresses = new LinkedHashMap<>();
+    nodes.forEach(
+        (name, address) ->
+            addresses.put(
+                name,
+                Stream.concat(
+                        Stream.of(address),
+                        saved.internalIps().getOrDefault(name, List.of()).stream())
+                    .distinct()
+                    .toList()));
     return addresses;
+  }
+
+  /** The nodes that the EtcdTopologies select, by name. */
+  public Map<String, IpAddress> etcdNodes() {
+    Map<String, IpAddress> nodes = new LinkedHashMap<>();
+    etcd().stream()
+        .flatMap(config -> config.targets().nodes().stream())
+        .forEach(
+            node ->
+                IpAddress.parse(node.address())
+                    .ifPresent(at -> nodes.putIfAbsent(node.name(), at)));
+    return nodes;
   }
 
   /** The moves in the status of an endpoint. The status page shows them also without the API. */
