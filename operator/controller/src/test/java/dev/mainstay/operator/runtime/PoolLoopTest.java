@@ -2,6 +2,7 @@ package dev.mainstay.operator.runtime;
 
 import static dev.mainstay.operator.runtime.OperatorLoop.CONFIG_MAPS;
 import static dev.mainstay.operator.runtime.OperatorLoop.DAEMON_SETS;
+import static dev.mainstay.operator.runtime.OperatorLoop.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
@@ -151,25 +152,16 @@ class PoolLoopTest {
 
   private static void assertOutdatedPodWaitsForAdmission(User user) {
     OperatorLoop loop = user.loop();
-    try (var _ = loop.refuse(Integer.MAX_VALUE, "POST", "pods", 403)) {
-      user.put(
-          OperatorLoop.PODS,
-          """
-          {'apiVersion': 'v1', 'kind': 'Pod', 'spec': {'nodeName': 'cp-1'},
-           'metadata': {'name': 'a', 'namespace': 'mainstay-system', 'labels': {'%s': 'main'}}}"""
-              .formatted(Labels.POOL));
+    String pod = OPERAND + "-1";
+    String outdated = "{'metadata': {'annotations': {'%s': 'old'}}}".formatted(Labels.CONFIG_HASH);
+    try (Refusal dryRuns = loop.refuse(Integer.MAX_VALUE, "POST", "pods", 403)) {
+      user.patch(PODS, pod, outdated);
       user.patch(POOLS, "main", "{'spec': {'addresses': ['192.0.2.200/29']}}"); // starts a round
-      loop.eventually(
-          () ->
-              assertThat(
-                      loop.conditions(POOLS).containsValue("True PodRefused")
-                          || !loop.names(OperatorLoop.PODS).contains("a"))
-                  .isTrue());
-      assertThat(loop.names(OperatorLoop.PODS)).contains("a");
+      loop.awaitCondition(POOLS, "Stalled", "True PodRefused");
+      assertThat(dryRuns.refused()).isPositive();
+      assertThat(loop.names(PODS)).contains(pod);
     }
-    loop.skip(
-        Duration.ofSeconds(10),
-        () -> assertThat(loop.names(OperatorLoop.PODS)).doesNotContain("a"));
+    loop.skip(Duration.ofSeconds(10), () -> assertThat(loop.names(PODS)).doesNotContain(pod));
     loop.awaitCondition(POOLS, "Ready", "True AsExpected");
   }
 
