@@ -25,11 +25,13 @@ class RefusedPodLoopTest {
       user.awaitServed();
       try (var _ = loop.refuse(Integer.MAX_VALUE, "POST", "pods", 403);
           Refusal deletions = loop.refuse(Integer.MAX_VALUE, "DELETE", "pods", 403)) {
-        // When
-        user.patch(
-            PODS,
-            "mainstay-main-lb-a-2",
-            "{'metadata': {'annotations': {'%s': 'outdated'}}}".formatted(Labels.CONFIG_HASH));
+        // When all are outdated and one is out, because stand-in pods do not prove themselves
+        String old = "{'metadata': {'annotations': {'%s': 'old'}}}".formatted(Labels.CONFIG_HASH);
+        for (int node = 1; node <= 3; node++) {
+          user.patch(PODS, "mainstay-main-lb-a-" + node, old);
+        }
+        String unready = "{'status': {'conditions': [{'type': 'Ready', 'status': 'False'}]}}";
+        user.patch(PODS, "mainstay-main-lb-a-2", unready);
 
         // Then
         loop.eventually(
