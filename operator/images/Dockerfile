@@ -41,9 +41,10 @@ ARG JVM_OPTIONS="\
 # The same for the node agent, whose heap is a sixth of that. Most of its methods run once a second. With the
 # default threshold the JVM would interpret them for minutes, which takes half as much CPU again.
 # Native access is for the sockets that list and wake clients.
+# On arm64 with pages of 64 KiB, the JVM refuses a much smaller stack. Unused stack takes no memory.
 ARG AGENT_OPTIONS="\
 -XX:+UseSerialGC -Xms6m -Xmn3m -Xmx16m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps \
--XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -Xss256k -XX:CompileThresholdScaling=0.1 \
+-XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -Xss512k -XX:CompileThresholdScaling=0.1 \
 -Djdk.virtualThreadScheduler.parallelism=2 --enable-native-access=ALL-UNNAMED \
 -XX:+CrashOnOutOfMemoryError -XX:-CreateCoredumpOnCrash -XX:ErrorFile=/dev/stderr \
 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AsyncDeflationInterval=5000 \
@@ -101,7 +102,12 @@ WORKDIR /training
 # Anything else than success of all four ends the build.
 ARG JVM_OPTIONS
 ARG AGENT_OPTIONS
-RUN /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay-operator.jar:/app/lib/*' \
+ARG NO_AOT
+# Java closes a socket that is in use with signal 62, which qemu-user does not offer by default.
+ENV QEMU_RTSIG_MAP="32 36 20,62 60 1"
+RUN echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-agent.jar" >/app/agent.options
+RUN [ -z "$NO_AOT" ] || exit 0; \
+    /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay-operator.jar:/app/lib/*' \
       $(find src/test/java -name '*.java') \
  && train() { timeout 900 /usr/lib/jvm/java-25-openjdk-*/bin/java --sun-misc-unsafe-memory-access=allow \
       -cp '/tmp/training:/app/mainstay-operator.jar:/app/lib/*' dev.mainstay.operator.training.TrainingRun "$@"; } \
@@ -109,7 +115,8 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/javac -d /tmp/training -cp '/app/mainstay
       /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.runtime.Main \
  && train /app/mainstay-agent.aot "$AGENT_OPTIONS" \
       /opt/java/bin/java -cp /app/mainstay-agent.jar dev.mainstay.operator.agent.runtime.AgentMain \
- && echo "$AGENT_OPTIONS -XX:AOTCache=/app/mainstay-agent.aot -cp /app/mainstay-agent.jar" >/app/agent.options
+ || { echo "The training of the AOT caches failed. If an emulator is too slow for it, add NO_AOT=1 to the make command." \
+        "Operator and agent then start more slowly." >&2; exit 1; }
 RUN /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.protocol.restore.RestoreScript /app/restore
 
 FROM $BASE AS packages

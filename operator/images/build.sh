@@ -4,6 +4,7 @@
 #   build.sh [IMAGE]      default mainstay/mainstay:dev
 #
 # PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 installs Debian's packages anew.
+# NO_AOT=1 leaves out the AOT caches, whose training can be too slow under emulation.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

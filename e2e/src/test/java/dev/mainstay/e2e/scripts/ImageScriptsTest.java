@@ -77,6 +77,7 @@ class ImageScriptsTest {
           rm operator/agent/target/unchecked/*.jar        | true  | false
           chmod -x operator/images/dataplane/lb-stop.sh   | false | true
           NO_CACHE=1                                      | false | true
+          NO_AOT=1                                        | false | true
           """)
   void onlyWhatChangedIsBuiltAgain(String change, boolean jars, boolean image) throws Exception {
     String calls = run("images; rm ~/calls; " + change + "; images; cat ~/calls").orThrow(change);
