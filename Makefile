@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-partial-failures bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-network-managers test-bond test-arm64 test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-partial-failures bench-throughput bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-22s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -33,6 +33,17 @@ test-scenarios: ## the other quick scenarios in real clusters; CI runs them afte
 
 test-vm: ## one node in an emulated Debian 13 with systemd, cgroup v2 and AppArmor, as a user who is not root
 	@bash $(LAB)/vm.sh
+
+test-network-managers: images ## the data plane beside systemd-networkd with netplan, and beside NetworkManager (ARGS=networkd-advised runs one case)
+	@bash $(LAB)/hosts.sh network-managers $(ARGS)
+
+test-bond: images ## the data plane on a VLAN of a bond, in the emulated machine of test-vm
+	@bash $(LAB)/hosts.sh bond
+
+test-arm64: ## build the image for arm64 and start its programs; on amd64 this needs qemu-user (NO_AOT=1 skips the slow training)
+	@bash $(LAB)/setup.sh engine && bash $(LAB)/base-arm64.sh
+	@$(MAKE) images PLATFORM=linux/arm64
+	@bash $(LAB)/hosts.sh arm64
 
 test-load-balancers: ## Kubernetes' own tests for load balancers against an AddressPool; about 20 minutes, and the first time 15 more to build them (ARGS="UDP|from pods" runs those that match)
 	@bash $(LAB)/prepare.sh load-balancer-tests && bash $(LAB)/main.sh dev.mainstay.e2e.upstream.LoadBalancerTestsMain '$(ARGS)'

@@ -185,6 +185,9 @@ case $1 in
   test-tools) side_by_side store_and_checks prometheus old_nft ;;
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;
   ansible | browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
+  network-managers)
+    build "mainstay/lab-$1:dev" "$1" --build-arg "MAINSTAY_IMAGE=$(docker image inspect -f '{{.Id}}' mainstay/mainstay:dev)"
+    ;;
   kube-vip | peers | service-peers)
     build_with_go mainstay/lab-kube-vip:dev kube-vip
     [[ $1 != peers ]] || build mainstay/lab-kubeadm-document:dev kubeadm-document
