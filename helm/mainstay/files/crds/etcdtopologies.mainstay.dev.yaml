@@ -576,7 +576,7 @@ spec:
                           maxLength: 40
                           type: string
                         problem:
-                          description: A failed pod, shortened history or key change.
+                          description: "A failed pod, shortened history or key change."
                           maxLength: 1024
                           type: string
                         provenTools:
