@@ -16,7 +16,7 @@ read_copy_options() {
         for_kubectl=("${@:2}")
         break
         ;;
-      -*) fail "unknown option $1." "With \"read\", kubectl's arguments follow \"--\". See: $SELF help" ;;
+      -*) fail "unknown option $1." "Use: $SELF read NAME -- KUBECTL_ARGUMENTS" "Or: $SELF export NAME NAMESPACE [--output-dir DIR]" ;;
       *)
         words+=("$1")
         shift
@@ -32,6 +32,7 @@ command_read() {
   read_copy_options "$@"
   [[ ${#words[@]} == 1 && -n ${words[0]} && ${#for_kubectl[@]} != 0 && -z $output ]] ||
     fail "read takes a backup, \"--\" and kubectl's arguments." "For example: $SELF read NAME -- get secrets -n shop"
+  [[ ${for_kubectl[0]} != kubectl ]] || for_kubectl=("${for_kubectl[@]:1}")
   # They could not reach the cluster, but kubectl's error would look like an outage.
   for argument in "${for_kubectl[@]}"; do
     case ${argument%%=*} in

@@ -28,13 +28,13 @@ refuse_namespace() {
     [[ ! $name < $backup ]] || older+=$'\n'"  $name"
   done
   fail "$1" "Choose a backup from before the deletion. Older backups on this node:${older:- none}" \
-    "The other control-plane nodes and the bucket have further ones."
+    "Look on the other control-plane nodes too, and in the bucket if you have one."
 }
 
 fetch_namespace() {
   copy_kubectl get namespace "$namespace" --ignore-not-found -o json >"$work/namespace" ||
     fail "cannot read the namespace $namespace from $backup." "$OLD_KEY_REMEDY"
-  [[ -s $work/namespace ]] || refuse_namespace "$backup has no namespace $namespace."
+  [[ -s $work/namespace ]] || refuse_namespace "$backup has no namespace $namespace. To list them: $SELF read NAME -- get namespaces"
   [[ $(jq .metadata.deletionTimestamp "$work/namespace") == null ]] ||
     refuse_namespace "the namespace $namespace was already being deleted in $backup, so objects may be missing."
 }
@@ -138,7 +138,7 @@ command_export() {
   rm -r "$work"
   mv -T "$draft" "$output"
 
-  say "$(<"$output/report.txt")" "" "The cluster is unchanged. Read the files, and then run:" \
+  say "$(<"$output/report.txt")" "" "The cluster is unchanged. Read the files, and then run this with an administrator's KUBECONFIG:" \
     "  sh $(printf %q "$output/create.sh")" "Delete that directory afterwards: its Secrets are not encrypted."
   exit "$status"
 }
