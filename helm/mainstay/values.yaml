@@ -112,8 +112,8 @@ etcd:
   secrets: []
 
 backup:
-  # Lets an EtcdTopology have spec.backup. The operator may then create pods in its namespace, and
-  # read those of kube-system. See docs/backup.md.
+  # Lets an EtcdTopology have spec.backup. The operator may then read the pods
+  # of kube-system. See docs/backup.md.
   enabled: false
   # On every control-plane node, for root only. A disk other than etcd's is better.
   hostPath: /var/lib/mainstay/etcd
@@ -127,7 +127,7 @@ backup:
 
 maintenance:
   # Lets an EtcdTopology have spec.disruption.guard and spec.actions.mode Repair. The operator may then
-  # create pods and PodDisruptionBudgets in its namespace, and changes etcd as these fields ask.
+  # create PodDisruptionBudgets in its namespace, and changes etcd as these fields ask.
   enabled: false
 
 monitors:
