@@ -24,7 +24,7 @@ fuzz() (
   class=${1#*/src/test/java/}
   class=${class%.java}
   cd "${1%%/src/*}"
-  # The stack is that of the agent. The heap cannot be: at its start, Jazzer lists all classes of the JDK in it.
+  # The stack is half the agent's. The heap must be larger: at its start, Jazzer lists all classes of the JDK in it.
   exec "$JAVA_HOME/bin/java" -Xss256k -Xms512m -Xmx512m -XX:+UseSerialGC -XX:-OmitStackTraceInFastThrow \
     -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dfuzz.corpus="$2/corpus" \
