@@ -30,6 +30,7 @@ class ShellScriptsIT {
             "e2e/lab",
             "e2e/src",
             "e2e/bench/src",
+            "helm",
             "support",
             "operator/images",
             "operator/controller/src",
