@@ -36,6 +36,16 @@ class ProductionFilesTest {
   }
 
   @Test
+  void readmeShowsTheResourcesOfTheSample() {
+    // When
+    String shown = read("README.md").replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+
+    // Then
+    assertThat(Chart.documents(shown.replace("172.30.0.100", "VIRTUAL_IP")))
+        .isEqualTo(Chart.documents(Checkout.sample("production.yaml")));
+  }
+
+  @Test
   void gitOpsHasTheResourcesOfTheSample() {
     // When
     String both =
