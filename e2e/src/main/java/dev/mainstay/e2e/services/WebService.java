@@ -64,6 +64,12 @@ public final class WebService {
     return this;
   }
 
+  /** Lets each node send connections to its own pod, if it has one. */
+  public WebService preferSameNode() {
+    service.getSpec().setTrafficDistribution("PreferSameNode");
+    return this;
+  }
+
   /** Requires an address of each family. */
   public WebService dualStack() {
     service.getSpec().setIpFamilyPolicy("RequireDualStack");

@@ -15,6 +15,10 @@ public enum ServiceRow {
   NO_API_KUBE_VIP(KUBE_VIP, 1, "the holder loses its power, Local, no API"),
   NO_API_METALLB(METALLB, 3, "the holder loses its power, Local, no API"),
   POWER_CLUSTER(MAINSTAY, 5, "the holder loses its power, Cluster, until no connection fails"),
+  POWER_SAME_NODE(
+      MAINSTAY,
+      5,
+      "the holder loses its power, Cluster with PreferSameNode, until no connection fails"),
   CREATE_CLUSTER(MAINSTAY, 10, "from creating a Service to its first answer, Cluster"),
   CREATE_LOCAL(MAINSTAY, 10, "from creating a Service to its first answer, Local"),
   CHURN(MAINSTAY, 1, "50 Services created and deleted under load"),

@@ -15,6 +15,7 @@ import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
@@ -58,29 +59,61 @@ record PowerLoss(KubeadmCluster cluster, List<LabNode> workers) {
 
   /** With the policy Cluster, where the dead node's pod keeps its share of the connections. */
   Times cluster(Pools pools, int runs) {
+    return withPolicyCluster(pools, runs, new WebPods(cluster), new Services(cluster)::serve);
+  }
+
+  /** With the policy Cluster, PreferSameNode, and a pod on every node of the pool. */
+  Times sameNode(Pools pools, int runs) {
+    var pods = new WebPods(cluster, "default", "same-node");
+    var services = new Services(cluster);
+    try {
+      pods.startOn(cluster.nodes());
+      return withPolicyCluster(
+          pools,
+          runs,
+          pods,
+          service -> {
+            String address = services.serve(service.selecting(pods.app()).preferSameNode());
+            int nodePort = services.get(service.name()).at("/spec/ports/0/nodePort").asInt();
+            cluster
+                .nodes()
+                .forEach(node -> awaitPodOf(node, new ServiceProbe(node.address(), nodePort)));
+            return address;
+          });
+    } finally {
+      pods.delete();
+    }
+  }
+
+  private Times withPolicyCluster(
+      Pools pools, int runs, WebPods pods, Function<WebService, String> serve) {
     List<Long> millis = new ArrayList<>();
     // Each address prefers another node, so one of the next few is on a worker.
     for (int i = 0; millis.size() < runs; i++) {
       if (i == MainstayPool.SIZE) {
         throw new LabException("too few addresses of the pool were on a worker");
       }
-      String address = new Services(cluster).serve(WebService.named("cluster-" + i).tcp(80));
+      String address = serve.apply(WebService.named("cluster-" + i).tcp(80));
       LabNode holder = pools.awaitHolderWithBackup(MainstayPool.NAME, address);
       if (workers.contains(holder)) {
         var client = new ServiceProbe(address, 80);
-        Waiting.until(
-            "the pod on the holder answers",
-            CLUSTER_LIMIT,
-            Duration.ofMillis(50),
-            () -> client.get().equals(holder.name()));
+        awaitPodOf(holder, client);
         try (OutageProbe probe = client.outages().start()) {
           millis.add(kill(holder, probe, CLUSTER_LIMIT, OutageReport::disturbedMillis));
         }
         revive(holder);
-        new WebPods(cluster).awaitReady(holder);
+        pods.awaitReady(holder);
       }
     }
     return new Times(millis, CLUSTER_LIMIT.toMillis());
+  }
+
+  private static void awaitPodOf(LabNode node, ServiceProbe client) {
+    Waiting.until(
+        "the pod on " + node.name() + " answers",
+        CLUSTER_LIMIT,
+        Duration.ofMillis(50),
+        () -> client.get().equals(node.name()));
   }
 
   private void awaitBothWorkers(Balancer balancer, ServiceProbe client, int nodePort) {

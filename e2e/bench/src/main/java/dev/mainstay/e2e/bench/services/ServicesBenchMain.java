@@ -155,6 +155,7 @@ public final class ServicesBenchMain {
       case POWER, POWER_KUBE_VIP, POWER_METALLB -> power.local(balancer, true, runs);
       case NO_API, NO_API_KUBE_VIP, NO_API_METALLB -> power.local(balancer, false, runs);
       case POWER_CLUSTER -> power.cluster(pool.pools(), runs);
+      case POWER_SAME_NODE -> power.sameNode(pool.pools(), runs);
       case CREATE_CLUSTER -> changes.creation(false, runs);
       case CREATE_LOCAL -> changes.creation(true, runs);
       case CHURN -> changes.churn();
