@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.result;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +126,7 @@ public record BenchFiles(Path folder) {
   public void writeTables(List<Table> tables) {
     tables.stream()
         .filter(table -> table.rows().size() > 1)
+        .map(table -> table.withNotes("Mainstay " + Checkout.version() + "."))
         .forEach(table -> write(folder.resolve(table.name() + Table.SUFFIX), table.text()));
   }
 

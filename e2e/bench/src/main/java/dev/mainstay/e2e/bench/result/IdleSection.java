@@ -51,7 +51,7 @@ public final class IdleSection {
               .distinct()
               .toList();
       text.append(
-          "- Measured with `make bench-idle` on %s, for %d s, beginning %d s after the installation: %s\n"
+          "Measured with `make bench-idle` on %s, for %d s, beginning %d s after the installation: %s.\n"
               .formatted(
                   taken.machine().text(),
                   taken.measureSeconds(),

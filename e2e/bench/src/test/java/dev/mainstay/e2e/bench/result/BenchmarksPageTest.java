@@ -55,7 +55,17 @@ class BenchmarksPageTest {
     Table table = PreferLocalSection.table(new BenchFiles(RESULTS).table(BenchFiles.PREFER_LOCAL));
 
     // Then
-    assertThat(page.table(table.name())).isEqualTo(table);
+    assertThat(page.table(table.name()).rows()).isEqualTo(table.rows());
+    assertThat(page.table(table.name()).notes()).containsSequence(table.notes());
+  }
+
+  @Test
+  void eachTableNamesMainstaysVersion() {
+    assertThat(RESULTS.toFile().listFiles((_, name) -> name.endsWith(Table.SUFFIX)))
+        .isNotEmpty()
+        .allSatisfy(
+            file ->
+                assertThat(file).content().containsPattern("(?m)^# Mainstay \\d+\\.\\d+\\.\\d+"));
   }
 
   @Test

@@ -60,8 +60,8 @@ class IdleSectionTest {
     assertThat(Table.forConsole(IdleSection.tables(TABLE)))
         .contains(
             """
-            - Measured with `make bench-idle` on 2 cores, 24000 MiB memory, kernel 6.18, for 240 s, beginning 300 s after the installation: \
-            HAProxyKeepalived; HAProxyKeepalived, two endpoints; kube-vip-manifest
+            Measured with `make bench-idle` on 2 cores, 24000 MiB memory, kernel 6.18, for 240 s, beginning 300 s after the installation: \
+            HAProxyKeepalived; HAProxyKeepalived, two endpoints; kube-vip-manifest.
             """)
         .contains(
             """
