@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.partial.Witness.Fitness;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +54,13 @@ class WitnessesTest {
     round(0);
 
     assertThat(witnesses.of(NETWORK)).containsExactly(VIEW);
+  }
+
+  @Test
+  void releasedPageOpensWhole() throws IOException {
+    String page = Files.readString(Path.of("../golden/released/formats/agent/witness.txt"));
+
+    assertThat(Witness.page(Witness.parse(page), "")).isEqualTo(page);
   }
 
   @Test
