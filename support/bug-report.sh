@@ -60,7 +60,7 @@ describe_cluster() {
   # Only tables, because a policy engine may have put a proxy's password into the pods' environment.
   section "namespace $namespace" "${kubectl[@]}" get daemonsets,pods,leases,events --output wide
   for pod in $(pods --selector mainstay.dev/component=operator); do
-    section "pages beside $pod" "${kubectl[@]}" exec "$pod" --container operator -- "${read_pages[@]}"
+    section "HTTP endpoints on the node of $pod" "${kubectl[@]}" exec "$pod" --container operator -- "${read_pages[@]}"
   done
   for pod in $(pods --selector app.kubernetes.io/name=mainstay); do
     section "logs of $pod" "${kubectl[@]}" logs "$pod" --all-containers --prefix --timestamps --ignore-errors --tail "$log_lines"
@@ -72,7 +72,7 @@ describe_node() {
   local log
   [[ $EUID == 0 && -d /var/log/pods ]] || return
   section "system" uname -a
-  section "pages of this node" "${read_pages[@]}"
+  section "HTTP endpoints of this node" "${read_pages[@]}"
   section "addresses" ip address
   section "routes" ip route show table all
   section "containers" crictl ps --all
@@ -91,7 +91,7 @@ status=1
 describe_node && status=0
 describe_cluster && status=0
 if ((status == 0)); then
-  echo "Done. The report has node names and IP addresses, so look through it before you publish it." >&2
+  echo "Done. The report has node names and IP addresses, so review it before you publish it." >&2
 else
   echo "kubectl cannot read the namespace $namespace; the report says why. Run this as root on a control-plane node." >&2
 fi

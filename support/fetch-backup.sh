@@ -150,7 +150,7 @@ choose_keys() {
     if fits "$name" ca; then same_ca=${same_ca:-$name}; fi
   done
   if [[ -n $same_ca ]]; then
-    warn "$same_ca has the backup's CA, but another key for tokens or another encryption configuration."
+    warn "$same_ca has the backup's CA, but a different service account key or encryption configuration."
     echo "$same_ca"
   else
     warn "found no keys for this backup. Put your own copy into $KUBERNETES_DIR before kubeadm init."
@@ -190,7 +190,7 @@ fetch() {
   fi
   rm "$work/answer"
   if [[ -e $KUBERNETES_DIR/kubelet.conf ]]; then
-    echo "This machine is a node already, so its keys stay as they are."
+    echo "This machine is already a node, so its keys are not changed."
     # Mainstay would delete an old backup from its own folder.
     target=$BACKUP_DIR/fetched
     argument=$target/$backup.db

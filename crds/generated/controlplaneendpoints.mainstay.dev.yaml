@@ -50,7 +50,7 @@ spec:
             properties:
               deletionPolicy:
                 default: Orphan
-                description: "What deleting this resource does to the virtual IPs. Orphan: they go on working, and a resource created again takes them over. Delete: the data plane is removed and the addresses with it."
+                description: "What deleting this resource does to the virtual IPs. Orphan: they keep working, and a recreated resource adopts them. Delete: the data plane and the addresses are removed."
                 enum:
                 - Delete
                 - Orphan
@@ -59,19 +59,19 @@ spec:
                 default:
                   profile: Balanced
                   preempt: false
-                description: When and how fast another node takes a virtual IP.
+                description: Failover settings of the virtual IPs.
                 properties:
                   detectPartialFailures:
                     default: true
-                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, leaves the virtual IPs to the others. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md."
+                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, releases the virtual IPs to the other nodes. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md."
                     type: boolean
                   preempt:
                     default: false
-                    description: "Whether a node with a higher priority takes a virtual IP back once it has been fit for 30 s. Every move resets the connections, so the default is false."
+                    description: "Whether a node with a higher priority takes a virtual IP back once it has been healthy for 30 s. Every move resets the connections, so the default is false."
                     type: boolean
                   profile:
                     default: Balanced
-                    description: "Interval of the VRRP advertisements, from which all other times follow: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead node is replaced after three to four of them. Fast wants a network and nodes that never stall for 100 ms."
+                    description: "Interval of the VRRP advertisements, from which all other timings are derived: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. Failover takes three to four intervals. Fast requires a network and nodes that never stall for 100 ms."
                     enum:
                     - Balanced
                     - Fast
@@ -81,10 +81,10 @@ spec:
               haproxyKeepalived:
                 default:
                   virtualRouterId: 51
-                description: What only the provider HAProxyKeepalived knows.
+                description: Settings for the HAProxyKeepalived provider.
                 properties:
                   images:
-                    description: Images in place of the one that the chart names.
+                    description: Overrides the data plane image that the chart sets.
                     properties:
                       haproxy:
                         description: "Image of the load balancer pods lb-a and lb-b, with tag or digest."
@@ -108,7 +108,7 @@ spec:
                       rule: "!has(self.keepalived) || self.keepalived.matches('^[^/]*(/[^/]+)*:[^/]+$')"
                   virtualRouterId:
                     default: 51
-                    description: VRRP router id of the first virtual IP; further ones get the next free ids. Given once and shown in status. An edit is held back while an address is served.
+                    description: VRRP router ID of the first virtual IP; the others get the next free IDs. IDs are allocated once and shown in the status. A change is not applied while an address is served.
                     maximum: 255.0
                     minimum: 1.0
                     type: integer
@@ -120,36 +120,36 @@ spec:
                   fall: 2
                   rise: 2
                   timeoutMillis: 3000
-                description: How HAProxy finds out which API servers may serve.
+                description: HAProxy's health check of the API servers.
                 properties:
                   fall:
                     default: 2
-                    description: Failed checks in a row that take an API server out.
+                    description: Consecutive failed checks after which an API server is marked down.
                     maximum: 10.0
                     minimum: 1.0
                     type: integer
                   intervalMillis:
                     default: 5000
-                    description: Milliseconds from the end of a check to the next. An API server that is down is asked at least once a second.
+                    description: Milliseconds from the end of a check to the next. An API server that is down is checked at least once a second.
                     maximum: 60000.0
                     minimum: 250.0
                     type: integer
                   path:
                     default: /readyz
-                    description: "What is asked: a health endpoint of the API server or one of its parts. It has to answer 200 to a user without rights."
+                    description: "Path to check: a health endpoint of the API server, or one of its individual checks. It must return 200 to a user without permissions."
                     maxLength: 128
                     minLength: 1
                     pattern: "^/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*$"
                     type: string
                   rise:
                     default: 2
-                    description: Good checks in a row that bring an API server back.
+                    description: Consecutive successful checks after which an API server is marked up.
                     maximum: 10.0
                     minimum: 1.0
                     type: integer
                   timeoutMillis:
                     default: 3000
-                    description: "Milliseconds within which an answer has to come. /readyz waits up to 2 s for etcd, so less than that takes every API server out during an election."
+                    description: "Timeout of a check, in milliseconds. /readyz waits up to 2 s for etcd, so a shorter timeout marks every API server down during an election."
                     maximum: 30000.0
                     minimum: 500.0
                     type: integer
@@ -164,19 +164,19 @@ spec:
                     durationSeconds: 15
                     renewDeadlineSeconds: 10
                     retryPeriodSeconds: 2
-                description: What only the provider KubeVip knows.
+                description: Settings for the KubeVip provider.
                 properties:
                   bgp:
-                    description: "With this, every node has all virtual IPs and announces them to its routers by BGP. Leases are not used. Adding or removing it is held back while an address is served."
+                    description: "Enables BGP mode: every node holds all virtual IPs and announces them to its routers. Leases are not used. Adding or removing it is not applied while an address is served."
                     properties:
                       asn:
-                        description: Number of the autonomous system that the nodes belong to.
+                        description: Autonomous system number (ASN) of the nodes.
                         maximum: 4.294967295E9
                         minimum: 1.0
                         type: integer
                       holdTimeSeconds:
                         default: 9
-                        description: Seconds after which a router stops using a node that is silent. The router may choose a shorter time.
+                        description: "BGP hold time: seconds after which a router stops using an unresponsive node. The router may choose a shorter time."
                         maximum: 300.0
                         minimum: 3.0
                         type: integer
@@ -191,7 +191,7 @@ spec:
                               pattern: "^[0-9.]+$"
                               type: string
                             asn:
-                              description: Number of the autonomous system that the router belongs to.
+                              description: Autonomous system number (ASN) of the router.
                               maximum: 4.294967295E9
                               minimum: 1.0
                               type: integer
@@ -211,8 +211,8 @@ spec:
                           type: object
                           x-kubernetes-validations:
                           - fieldPath: .address
-                            message: the address of a BGP peer is no IPv4 address. Set that of the router.
-                            messageExpression: "'the address of a BGP peer is no IPv4 address: ' + (self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'set that of the router.')"
+                            message: the address of a BGP peer is not an IPv4 address. Set that of the router.
+                            messageExpression: "'the address of a BGP peer is not an IPv4 address: ' + (self.address.contains('://') ? 'write an IP address and not a URL.' : self.address.matches(':.*:') ? 'IPv6 is not supported.' : self.address.matches('^[0-9.]+ */') ? 'write it with no prefix length.' : self.address.matches('^[0-9.]+:') ? 'write it with no port.' : self.address.matches('[A-Za-z]') ? 'write an IP address and not a name.' : self.address.matches('[^0-9.]') ? 'write one address in each entry, with only digits and dots.' : self.address.matches('(^|[.])0[0-9]') ? 'write it with no leading zeros.' : 'set that of the router.')"
                             rule: isIP(self.address) && ip(self.address).family() == 4
                           - fieldPath: .passwordSecret
                             message: write the name of the Secret alone. It has to be in the namespace of the operator.
@@ -232,23 +232,23 @@ spec:
                       durationSeconds: 15
                       renewDeadlineSeconds: 10
                       retryPeriodSeconds: 2
-                    description: The Lease of each network. The node that has it has the virtual IPs of that network.
+                    description: "Leader election settings. Each network has a Lease, whose holder holds that network's virtual IPs."
                     properties:
                       durationSeconds:
                         default: 15
-                        description: Seconds after which another node takes the addresses of a holder that is silent.
+                        description: Seconds after which another node takes over from a holder that has not renewed the Lease.
                         maximum: 300.0
                         minimum: 3.0
                         type: integer
                       renewDeadlineSeconds:
                         default: 10
-                        description: Seconds after which a holder that reaches no API server gives its addresses up.
+                        description: Seconds after which a holder that cannot reach an API server releases its addresses.
                         maximum: 299.0
                         minimum: 2.0
                         type: integer
                       retryPeriodSeconds:
                         default: 2
-                        description: Seconds between two attempts to renew or to get the Lease.
+                        description: Seconds between attempts to acquire or renew the Lease.
                         maximum: 10.0
                         minimum: 1.0
                         type: integer
@@ -258,11 +258,11 @@ spec:
                       message: "spec.kubeVip.lease.renewDeadlineSeconds must be less than durationSeconds, or two nodes could have the address. Set for example 10 and 15."
                       rule: self.durationSeconds > self.renewDeadlineSeconds
                     - fieldPath: .retryPeriodSeconds
-                      message: "spec.kubeVip.lease.retryPeriodSeconds must be less than renewDeadlineSeconds divided by 1.2, or no attempt to renew could be repeated. Set for example 2 and 10."
+                      message: "spec.kubeVip.lease.retryPeriodSeconds must be less than renewDeadlineSeconds divided by 1.2, or a failed renewal could not be retried. Set for example 2 and 10."
                       rule: self.renewDeadlineSeconds * 10 > self.retryPeriodSeconds * 12
                 type: object
               kubernetesService:
-                description: "Where the Service default/kubernetes sends pods. APIServers, also without this field: to the API servers directly. VirtualIP: to the first virtual IP of the Service's address family, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP is served."
+                description: "Where the Service default/kubernetes routes the traffic of pods. APIServers (the default): to the API servers directly. VirtualIP: to the first virtual IP of the Service's address family, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none on every API server. Only the oldest resource with VirtualIP takes effect."
                 enum:
                 - APIServers
                 - VirtualIP
@@ -275,11 +275,11 @@ spec:
                     connectMillis: 500
                     idleSeconds: 3600
                     closeSeconds: 5
-                description: How HAProxy spreads connections over the API servers.
+                description: How HAProxy balances connections across the API servers.
                 properties:
                   algorithm:
                     default: LeastConnections
-                    description: "LeastConnections evens out the long watches that make up most of the load; RoundRobin counts new connections only. PreferLocal uses the holder's own API server while that can serve, and otherwise works like LeastConnections."
+                    description: "LeastConnections evens out the long watches that make up most of the load; RoundRobin counts new connections only. PreferLocal uses the holder's own API server while that is healthy, and otherwise works like LeastConnections."
                     enum:
                     - LeastConnections
                     - PreferLocal
@@ -287,7 +287,7 @@ spec:
                     type: string
                   maxConnections:
                     default: 8000
-                    description: "Client connections of one HAProxy process; two run on each node. A process whose container may open fewer files takes as many as fit, and says so in its log."
+                    description: "Maximum number of client connections for each HAProxy process; two run on each node. If the container's open file limit is too low, the process lowers the maximum and logs that."
                     maximum: 100000.0
                     minimum: 100.0
                     type: integer
@@ -312,17 +312,17 @@ spec:
                         type: integer
                       idleSeconds:
                         default: 3600
-                        description: Seconds without a byte in either direction after which a connection is ended. Clients of Kubernetes send a sign of life every 30 s.
+                        description: Seconds without traffic in either direction after which a connection is closed. Kubernetes clients send a keepalive every 30 s.
                         maximum: 604800.0
                         minimum: 60.0
                         type: integer
                     type: object
                 type: object
               nodeSelector:
-                description: "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. While an address is served, an edit that drops a node or adds a worker is held back."
+                description: "Nodes that may hold the virtual IPs and run an API server. Defaults to all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. While an address is served, a change that removes a node or adds a worker is not applied."
                 properties:
                   matchExpressions:
-                    description: Requirements that a node's labels must all meet. Only an AddressPool takes them.
+                    description: Requirements that a node's labels must all meet. Only an AddressPool supports them.
                     items:
                       properties:
                         key:
@@ -369,27 +369,27 @@ spec:
                 - matchLabels
                 type: object
                 x-kubernetes-validations:
-                - message: "only an AddressPool takes nodeSelector.matchExpressions. Give the nodes a common label, and name it in matchLabels."
+                - message: "only an AddressPool supports nodeSelector.matchExpressions. Give the nodes a common label, and name it in matchLabels."
                   rule: '!has(self.matchExpressions) || size(self.matchExpressions) == 0'
               paused:
                 default: false
-                description: "Nothing but the status is written while true. What runs goes on running, and the virtual IPs go on moving. A deletion waits."
+                description: "Pauses reconciliation: the operator updates only the status. The data plane keeps running, and the virtual IPs still fail over. A deletion waits until the pause ends."
                 type: boolean
               port:
                 default: 6443
-                description: "Port that clients use with each virtual IP. Either that of the API servers, or one that is free on every node of nodeSelector. An edit is held back while an address is served."
+                description: "Port that clients use with each virtual IP. Either that of the API servers, or one that is free on every node of nodeSelector. A change is not applied while an address is served."
                 maximum: 65535.0
                 minimum: 1.0
                 type: integer
               provider:
                 default: HAProxyKeepalived
-                description: "What moves the virtual IPs between the nodes. HAProxyKeepalived: keepalived, within a fraction of a second and without the API. KubeVip: kube-vip by a Lease, which takes many seconds and needs etcd's quorum, or by BGP. HAProxy balances with all of them. Can be changed while the addresses are in use, but not from or to BGP."
+                description: "Provider that moves the virtual IPs between the nodes. HAProxyKeepalived: keepalived, within a fraction of a second and without the API. KubeVip: kube-vip by a Lease, which takes many seconds and needs etcd's quorum, or by BGP. HAProxy is the load balancer in every case. Can be changed while the addresses are in use, but not from or to BGP."
                 enum:
                 - HAProxyKeepalived
                 - KubeVip
                 type: string
               virtualIPs:
-                description: Virtual IPs that the control-plane nodes own between them.
+                description: Virtual IPs (VIPs) that fail over between the control-plane nodes.
                 items:
                   properties:
                     address:
@@ -398,13 +398,13 @@ spec:
                       minLength: 2
                       type: string
                     interface:
-                      description: Network interface that carries the address on every node. Without it each node uses the interface whose subnet holds the address. An edit is held back while an address is served.
+                      description: Network interface that carries the address on every node. Defaults to the interface whose subnet contains the address. A change is not applied while an address is served.
                       maxLength: 64
                       minLength: 1
                       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$"
                       type: string
                     preferredNode:
-                      description: "Node that gets the highest priority for this address. With failover.preempt it takes the address whenever it is fit, without it when the address moves anyway."
+                      description: Node that gets the highest priority for this address. With failover.preempt it takes the address whenever it is healthy; otherwise only at the next move.
                       maxLength: 253
                       minLength: 1
                       pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
@@ -419,10 +419,10 @@ spec:
                   - message: "an IPv6 address must be in lower case and shortened, as RFC 5952 says."
                     messageExpression: "'virtual IP %s must be in lower case and shortened (RFC 5952). Write %s, and list it only once.'.format([self.address, string(ip(self.address))])"
                     rule: '!isIP(self.address) || !ip(self.address).isGlobalUnicast() || ip.isCanonical(self.address)'
-                  - message: "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it out."
+                  - message: "interface lo reaches no other node. Specify the interface of the nodes' subnet, or omit the field."
                     rule: '!has(self.interface) || self.interface != ''lo'''
                   - fieldPath: .interface
-                    message: "write the name of one interface, with at most 15 characters and without what ip shows from @ or : on. Or leave the field out."
+                    message: "write the name of one interface, with at most 15 characters and without a suffix that starts with @ or :. Or omit the field."
                     rule: "!has(self.interface) || self.interface.matches('^[^@:, ]{1,15}$')"
                   - fieldPath: .preferredNode
                     message: "write the name of the Node as kubectl get nodes shows it, in lower case."
@@ -438,24 +438,24 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .port
-              message: "spec.port lies in 30000-60999, used by node ports and outgoing connections. Set a port outside it, for example 8443."
+              message: "spec.port is in the range 30000-60999, used by node ports and outgoing connections. Set a port outside it, for example 8443."
               rule: self.port < 30000 || self.port > 60999
             - fieldPath: .port
-              message: "spec.port lies below 1024, and HAProxy runs without the right to open such a port. Set a higher one, for example 8443."
+              message: "spec.port is below 1024, and HAProxy runs without the permission to bind such a port. Set a higher one, for example 8443."
               rule: self.port >= 1024
             - fieldPath: .port
-              message: "spec.port lies in 9430-9519, which Mainstay itself uses (docs/ports.md). Set a port outside it, for example 8443."
+              message: "spec.port is in the range 9430-9519, which Mainstay itself uses (docs/ports.md). Set a port outside it, for example 8443."
               rule: self.port < 9430 || self.port > 9519
           status:
             default:
               observedGeneration: -1
             properties:
               backends:
-                description: "API servers that answer, of those configured."
+                description: "Number of healthy API servers, out of those configured."
                 maxLength: 16
                 type: string
               conditions:
-                description: docs/conditions.md explains them.
+                description: Conditions of the endpoint. See docs/conditions.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -464,25 +464,25 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: "Why, and what to do, for people."
+                      description: "Human-readable explanation, and what to do."
                       maxLength: 2048
                       type: string
                     observedGeneration:
-                      description: Generation of the resource that it was computed for.
+                      description: Generation of the resource that the condition was computed for.
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: integer
                     reason:
-                      description: "Why, as one word for programs."
+                      description: Machine-readable reason for the status.
                       maxLength: 64
                       minLength: 1
                       type: string
                     status:
-                      description: "Whether it holds. Unknown: nobody could find out."
+                      description: "Status of the condition: True, False, or Unknown if it could not be determined."
                       pattern: ^(True|False|Unknown)$
                       type: string
                     type:
-                      description: "What the condition is about, for example Ready."
+                      description: "Type of the condition, for example Ready."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -503,7 +503,7 @@ spec:
                 maxLength: 64
                 type: string
               failover:
-                description: "Moves of the addresses, planned or not."
+                description: History of failovers and switchovers.
                 properties:
                   history:
                     description: "The last moves, newest first."
@@ -515,11 +515,11 @@ spec:
                           minLength: 2
                           type: string
                         at:
-                          description: "Start of the first failed attempt, or of the first answer of the new holder."
+                          description: "Start of the first failed probe, or of the first probe that the new holder answered."
                           maxLength: 40
                           type: string
                         cause:
-                          description: "Why it moved: docs/conditions.md#causes-of-a-move."
+                          description: Cause of the move. See docs/conditions.md#causes-of-a-move.
                           maxLength: 64
                           type: string
                         from:
@@ -540,7 +540,7 @@ spec:
                           maxItems: 16
                           type: array
                         outage:
-                          description: "outageMillis with its unit, for the table."
+                          description: "outageMillis with its unit, for the output of kubectl get."
                           maxLength: 16
                           type: string
                         outageMillis:
@@ -553,7 +553,7 @@ spec:
                           maxLength: 253
                           type: string
                         wokenClients:
-                          description: Open connections of the former holder whose clients the new holder told to reconnect. Absent if the new holder did not report it.
+                          description: Number of stale connections to the former holder that the new holder tried to reset. Absent if the new holder did not report it.
                           maximum: 1000000.0
                           minimum: 0.0
                           type: integer
@@ -575,11 +575,11 @@ spec:
                         minLength: 2
                         type: string
                       at:
-                        description: "Start of the first failed attempt, or of the first answer of the new holder."
+                        description: "Start of the first failed probe, or of the first probe that the new holder answered."
                         maxLength: 40
                         type: string
                       cause:
-                        description: "Why it moved: docs/conditions.md#causes-of-a-move."
+                        description: Cause of the move. See docs/conditions.md#causes-of-a-move.
                         maxLength: 64
                         type: string
                       from:
@@ -600,7 +600,7 @@ spec:
                         maxItems: 16
                         type: array
                       outage:
-                        description: "outageMillis with its unit, for the table."
+                        description: "outageMillis with its unit, for the output of kubectl get."
                         maxLength: 16
                         type: string
                       outageMillis:
@@ -613,7 +613,7 @@ spec:
                         maxLength: 253
                         type: string
                       wokenClients:
-                        description: Open connections of the former holder whose clients the new holder told to reconnect. Absent if the new holder did not report it.
+                        description: Number of stale connections to the former holder that the new holder tried to reset. Absent if the new holder did not report it.
                         maximum: 1000000.0
                         minimum: 0.0
                         type: integer
@@ -625,7 +625,7 @@ spec:
                     - to
                     type: object
                   since:
-                    description: When the first roll-out was complete. Moves before that are not counted.
+                    description: When the first rollout completed. Moves before that are not counted.
                     maxLength: 40
                     type: string
                   total:
@@ -643,11 +643,11 @@ spec:
                 items:
                   properties:
                     address:
-                      description: Its InternalIP.
+                      description: InternalIP of the node.
                       maxLength: 45
                       type: string
                     certNotAfter:
-                      description: When the certificate expires that its API server showed last.
+                      description: Expiry time of the certificate that the node's API server last presented.
                       maxLength: 40
                       type: string
                     configHash:
@@ -655,11 +655,11 @@ spec:
                       maxLength: 64
                       type: string
                     lastSeen:
-                      description: "Only while the node gives no status: when it last did."
+                      description: When the node last reported its status. Set only while it is not reporting.
                       maxLength: 40
                       type: string
                     loadBalancer:
-                      description: "HAProxy processes that serve on this node, of two."
+                      description: "Number of healthy HAProxy processes on the node, out of two."
                       maxLength: 16
                       type: string
                     name:
@@ -668,16 +668,16 @@ spec:
                       minLength: 1
                       type: string
                     partialFailure:
-                      description: "Only while the node runs, but cannot serve clients: the evidence."
+                      description: Evidence of a partial failure. Set only while the node is running but cannot serve clients.
                       maxLength: 256
                       type: string
                     readyBackends:
-                      description: API servers that its HAProxy reaches.
+                      description: Number of API servers that the node's HAProxy can reach.
                       maximum: 64.0
                       minimum: 0.0
                       type: integer
                     role:
-                      description: "Holder if it has any virtual IP, else its state for the first one."
+                      description: "Holder if the node holds any virtual IP, otherwise its state for the first one. Backup means standby."
                       enum:
                       - Backup
                       - Fault
@@ -694,7 +694,7 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: Generation of the resource that this status is about; -1 before the first reconcile.
+                description: Generation of the resource that this status describes; -1 before the first reconciliation.
                 maximum: 9.007199254740991E15
                 minimum: -1.0
                 type: integer
@@ -702,12 +702,12 @@ spec:
                 description: "Ports that the data plane uses on every node, besides the one for clients."
                 properties:
                   answer:
-                    description: "Answers /whoami through the virtual IP: who holds it."
+                    description: "Port of the HTTP endpoint /whoami on the virtual IP, which returns the holder."
                     maximum: 65535.0
                     minimum: 1.0
                     type: integer
                   status:
-                    description: "Answers /status, /healthz and /metrics of a node."
+                    description: "Port of each node's HTTP endpoints /status, /healthz and /metrics."
                     maximum: 65535.0
                     minimum: 1.0
                     type: integer
@@ -716,24 +716,24 @@ spec:
                 description: The observation that this status is based on.
                 properties:
                   time:
-                    description: Renewed each minute. Do not trust a status that is older than three minutes.
+                    description: "Time of the observation, updated every minute. Do not trust a status that is older than three minutes."
                     maxLength: 40
                     type: string
                 required:
                 - time
                 type: object
               readyNodes:
-                description: "Nodes that can take over now, of the nodes selected."
+                description: "Number of nodes that can take over, out of the selected nodes."
                 maxLength: 16
                 type: string
               switchover:
-                description: Planned moves.
+                description: Status of switchovers (planned moves).
                 properties:
                   request:
-                    description: "Answer to the annotation mainstay.dev/switchover. A request is carried out once; to ask for the same node again, remove the annotation and set it anew."
+                    description: "Result of the annotation mainstay.dev/switchover. A request runs once; to request the same node again, remove the annotation and add it again."
                     properties:
                       message:
-                        description: The result in words.
+                        description: Human-readable description of the result.
                         maxLength: 1024
                         type: string
                       node:
@@ -741,7 +741,7 @@ spec:
                         maxLength: 253
                         type: string
                       result:
-                        description: What became of the request.
+                        description: Result of the request.
                         enum:
                         - Completed
                         - Failed
@@ -753,7 +753,7 @@ spec:
                     - result
                     type: object
                   run:
-                    description: "The switchover that goes on, or the last one."
+                    description: The current or most recent switchover.
                     properties:
                       addresses:
                         description: Virtual IPs that move.
@@ -767,22 +767,22 @@ spec:
                         maxLength: 64
                         type: string
                       endedAt:
-                        description: When it ended. Absent while it runs.
+                        description: When the switchover ended. Absent while it runs.
                         maxLength: 40
                         type: string
                       from:
-                        description: Nodes that had them.
+                        description: Nodes that held the addresses before.
                         items:
                           maxLength: 253
                           type: string
                         maxItems: 8
                         type: array
                       message:
-                        description: The result in words.
+                        description: Human-readable description of the result.
                         maxLength: 1024
                         type: string
                       result:
-                        description: How it ended. Absent while it runs.
+                        description: Result of the switchover. Absent while it runs.
                         enum:
                         - Completed
                         - Failed
@@ -790,7 +790,7 @@ spec:
                         - Running
                         type: string
                       startedAt:
-                        description: When it began.
+                        description: When the switchover started.
                         maxLength: 40
                         type: string
                       to:
@@ -806,7 +806,7 @@ spec:
                     type: object
                 type: object
               virtualIPs:
-                description: "Who holds each address, and who could."
+                description: Holder and candidate nodes of each virtual IP.
                 items:
                   properties:
                     address:
@@ -822,7 +822,7 @@ spec:
                       maxItems: 64
                       type: array
                     candidates:
-                      description: Nodes that may hold it.
+                      description: Nodes that may hold the address.
                       items:
                         properties:
                           node:
@@ -831,7 +831,7 @@ spec:
                             minLength: 1
                             type: string
                           priority:
-                            description: Its VRRP priority; the highest takes over first.
+                            description: VRRP priority of the node; the highest takes over first.
                             maximum: 254.0
                             minimum: 1.0
                             type: integer
@@ -844,22 +844,22 @@ spec:
                       - node
                       x-kubernetes-list-type: map
                     holder:
-                      description: Node that has it.
+                      description: Node that holds the address.
                       maxLength: 253
                       type: string
                     interface:
-                      description: Network interface that carries it.
+                      description: Network interface that carries the address.
                       maxLength: 15
                       type: string
                     observedBy:
-                      description: "Sides that name this holder: agent (keepalived's own state), kernel (address present), network (answer through the address)."
+                      description: "Sources that confirm this holder: agent (keepalived's own state), kernel (address present), network (response through the address)."
                       items:
                         maxLength: 16
                         type: string
                       maxItems: 3
                       type: array
                     routerId:
-                      description: Its VRRP router id.
+                      description: VRRP router ID of the address.
                       maximum: 255.0
                       minimum: 1.0
                       type: integer
@@ -880,7 +880,7 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name is longer than 40 characters, and the names of the operands are made from it. Choose a shorter one."
+        - message: "metadata.name is longer than 40 characters, and the names of the managed objects are derived from it. Choose a shorter one."
           rule: self.metadata.name.size() <= 40
     served: true
     storage: true

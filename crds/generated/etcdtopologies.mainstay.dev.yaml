@@ -80,7 +80,7 @@ spec:
                 properties:
                   mode:
                     default: Observe
-                    description: "Recommend fills status.plannedActions with what should be done and the exact command. Repair also removes a dead member whose Node was deleted, cures a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true."
+                    description: "Recommend fills status.plannedActions with recommended actions and their commands. Repair also removes a dead member whose Node was deleted, runs NOSPACE recovery on a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true."
                     enum:
                     - Observe
                     - Recommend
@@ -88,30 +88,30 @@ spec:
                     type: string
                 type: object
               backup:
-                description: "Takes backups, and proves each by restoring it: docs/backup.md. The chart's value backup.enabled must be true."
+                description: "Takes backups, and verifies each with a test restore: docs/backup.md. The chart's value backup.enabled must be true."
                 properties:
                   intervalMinutes:
                     default: 15
-                    description: "Minutes from one backup to the next: the most that is lost."
+                    description: "Minutes between backups. A restore usually loses at most one interval of writes, but can lose more: backups can fail, stop without a quorum, and are at least an hour apart while a voter is missing. See docs/backup-design.md."
                     maximum: 1440.0
                     minimum: 5.0
                     type: integer
                   keep:
                     default: 8
-                    description: Backups that stay on each control-plane node.
+                    description: Number of recent backups to retain on each control-plane node.
                     maximum: 100.0
                     minimum: 2.0
                     type: integer
                   keepDays:
-                    description: "Days for which each node also keeps older backups, in growing steps, while its disk has room. Without it, only the newest backups stay."
+                    description: "Retention of older backups on each node, in days. They are kept at increasing intervals, as disk space allows. If unset, only the newest backups are retained."
                     maximum: 31.0
                     minimum: 1.0
                     type: integer
                   offsite:
-                    description: "An encrypted copy outside the cluster. Without it, there is none."
+                    description: Uploads an encrypted copy of the backups to a store outside the cluster. Disabled if unset.
                     properties:
                       secretRef:
-                        description: Secret in the operator's namespace with the store and the public keys. The chart's value backup.secrets must name it.
+                        description: Secret in the operator's namespace with the store's settings and the public keys. The chart's value backup.secrets must list it.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -131,10 +131,10 @@ spec:
                     type: object
                 type: object
               disruption:
-                description: What the operator does about planned work on the nodes.
+                description: Settings for planned node maintenance.
                 properties:
                   guard:
-                    description: "Holds the drain of a control-plane node until its loss is safe, and until the virtual IPs, etcd's leadership and the load balancers' connections have left it. The operator then moves etcd's leadership itself. The chart's value maintenance.enabled must be true."
+                    description: "Blocks the drain of a control-plane node until the node can be taken down safely, and until the virtual IPs, etcd's leadership and the load balancers' connections have moved off it. The operator then moves etcd's leadership itself. The chart's value maintenance.enabled must be true."
                     type: boolean
                 type: object
               expectations:
@@ -142,34 +142,34 @@ spec:
                   minFaultTolerance: 1
                   requireZoneTolerance: false
                   allowEven: false
-                description: What counts as good enough.
+                description: Requirements that etcd must meet to be reported as healthy.
                 properties:
                   allowEven:
-                    description: "Whether an even number of voters is intended. It survives no more failures than one voter less, so it is Degraded otherwise."
+                    description: "Whether an even number of voters is intended. It tolerates no more failures than one voter fewer, so the state is Degraded otherwise."
                     type: boolean
                   members:
-                    description: Voting members that there should be; any other number is Degraded. Odd.
+                    description: "Expected number of voting members; must be odd. With any other number, the state is Degraded."
                     maximum: 9.0
                     minimum: 1.0
                     type: integer
                   minFaultTolerance:
                     default: 1
-                    description: Further member failures that etcd must survive; below it the state is AtRisk and FaultTolerant is False. 0 suits a single-node cluster.
+                    description: Number of additional member failures that etcd must tolerate; below it the state is AtRisk and FaultTolerant is False. 0 suits a single-node cluster.
                     maximum: 3.0
                     minimum: 0.0
                     type: integer
                   requireZoneTolerance:
-                    description: "Whether the loss of any one zone (node label topology.kubernetes.io/zone, or zone of the endpoint) must be survived as well; if it is not, the state is AtRisk. Members without one count as one zone."
+                    description: "Whether etcd must also tolerate the loss of any one zone (node label topology.kubernetes.io/zone, or zone of the endpoint); if it does not, the state is AtRisk. Members without a zone count as one zone."
                     type: boolean
                 type: object
                 x-kubernetes-validations:
-                - message: "expectations.members is an even number, which survives no more failures than one less. Set an odd one: 1, 3, 5, 7 or 9."
+                - message: "expectations.members is an even number, which tolerates no more failures than one member fewer. Set an odd one: 1, 3, 5, 7 or 9."
                   rule: '!has(self.members) || self.members % 2 == 1'
               external:
-                description: How the members of an external etcd are found and asked.
+                description: Endpoints and credentials of an external etcd.
                 properties:
                   endpoints:
-                    description: "Client addresses of the members, one each. All of them should be named: etcd's own list is lost with its quorum."
+                    description: "Client URLs, one for each member. List all members, because etcd's own member list is unavailable without a quorum."
                     items:
                       properties:
                         url:
@@ -187,13 +187,13 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - message: an endpoint is not https://host:port. Give each member such an entry.
-                        messageExpression: "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ? 'Give each member an entry of its own.' : 'Write the scheme https, a host name or address, and the client port, without a path or a slash at the end: etcd is asked with a client certificate, and never over plain HTTP.')"
+                        messageExpression: "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ? 'Give each member an entry of its own.' : 'Write the scheme https, a host name or address, and the client port, without a path or a slash at the end: the operator connects to etcd with a client certificate, and never over plain HTTP.')"
                         rule: "self.url.matches(r'^https://(([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?[.])*[A-Za-z]([A-Za-z0-9-]*[A-Za-z0-9])?|(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])([.](25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])){3}|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')"
                     maxItems: 9
                     minItems: 1
                     type: array
                   secretRef:
-                    description: "Secret in the operator's namespace with the keys ca.crt, tls.crt and tls.key. The chart's value etcd.secrets must name it."
+                    description: "Secret in the operator's namespace with the keys ca.crt, tls.crt and tls.key. The chart's value etcd.secrets must list it."
                     properties:
                       name:
                         description: Name of the Secret.
@@ -216,21 +216,21 @@ spec:
                 - message: spec.external.endpoints must not repeat a url. Remove the second one.
                   rule: "self.endpoints.all(e, self.endpoints.exists_one(f, f.url == e.url))"
               paused:
-                description: "While true no repair runs and no Events are recorded for this resource, for planned work on etcd. Observation, backups, status and metrics go on."
+                description: "Pauses repairs and Events for this resource, for planned etcd maintenance. Monitoring, backups, status and metrics continue."
                 type: boolean
               probe:
                 default:
                   intervalSeconds: 2
-                description: How often the members are asked.
+                description: Timing of the etcd health probes.
                 properties:
                   electionTimeoutSeconds:
-                    description: "etcd's election timeout. A worse state is published after five times as long at the earliest. Without it, 1 for kubeadm and an external etcd, and 5 for any other stacked etcd."
+                    description: "etcd's election timeout. A worse state is reported only after at least five timeouts. Defaults to 1 for kubeadm and an external etcd, and 5 for any other stacked etcd."
                     maximum: 50.0
                     minimum: 1.0
                     type: integer
                   intervalSeconds:
                     default: 2
-                    description: "Seconds from one round of probes to the next. A lost member is on the resource within 10 s at the default of 2, later with a longer interval."
+                    description: "Seconds between probes. With the default of 2, the status shows a failed member within 10 s; a longer interval delays that."
                     maximum: 30.0
                     minimum: 1.0
                     type: integer
@@ -238,7 +238,7 @@ spec:
               stacked:
                 default:
                   clientPort: 2379
-                description: How the members of a stacked etcd are found.
+                description: Discovery settings for a stacked etcd.
                 properties:
                   clientPort:
                     default: 2379
@@ -247,10 +247,10 @@ spec:
                     minimum: 1.0
                     type: integer
                   nodeSelector:
-                    description: "Nodes that run a member. Without it, all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. With k3s and RKE2, those with the label node-role.kubernetes.io/etcd."
+                    description: "Nodes that run a member. Defaults to all nodes with the label node-role.kubernetes.io/control-plane, whatever its value. With k3s and RKE2, those with the label node-role.kubernetes.io/etcd."
                     properties:
                       matchExpressions:
-                        description: Requirements that a node's labels must all meet. Only an AddressPool takes them.
+                        description: Requirements that a node's labels must all meet. Only an AddressPool supports them.
                         items:
                           properties:
                             key:
@@ -297,7 +297,7 @@ spec:
                     - matchLabels
                     type: object
                     x-kubernetes-validations:
-                    - message: "only an AddressPool takes nodeSelector.matchExpressions. Give the nodes a common label, and name it in matchLabels."
+                    - message: "only an AddressPool supports nodeSelector.matchExpressions. Give the nodes a common label, and name it in matchLabels."
                       rule: '!has(self.matchExpressions) || size(self.matchExpressions) == 0'
                 type: object
               topology:
@@ -310,14 +310,14 @@ spec:
             - topology
             type: object
             x-kubernetes-validations:
-            - message: "spec.external belongs to topology External, and only to it. Set spec.external with endpoints and secretRef for External, or remove it for Stacked."
+            - message: "spec.external is required for topology External, and not allowed otherwise. Set spec.external with endpoints and secretRef for External, or remove it for Stacked."
               rule: "self.topology == 'External' ? has(self.external) : !has(self.external)"
           status:
             default:
               observedGeneration: -1
             properties:
               backup:
-                description: The backups; only with spec.backup.
+                description: Backup status; only with spec.backup.
                 properties:
                   comparison:
                     description: The last comparison of backups from two members.
@@ -342,15 +342,15 @@ spec:
                             minimum: 0.0
                             type: integer
                           etcdVersion:
-                            description: Version of etcd that made the hash.
+                            description: Version of etcd that computed the hash.
                             maxLength: 32
                             type: string
                           member:
-                            description: Member that has sent the snapshot.
+                            description: Member that the snapshot was taken from.
                             maxLength: 253
                             type: string
                           revision:
-                            description: Newest revision in it.
+                            description: Newest revision that the hash covers.
                             maximum: 9.007199254740991E15
                             minimum: 0.0
                             type: integer
@@ -367,7 +367,7 @@ spec:
                         - value
                         type: object
                       time:
-                        description: When a backup was last taken only to compare it.
+                        description: When a backup was last taken only for a comparison.
                         maxLength: 40
                         type: string
                     type: object
@@ -375,7 +375,7 @@ spec:
                     description: Why the last backup failed; absent after a success.
                     properties:
                       count:
-                        description: Failures in a row.
+                        description: Number of consecutive failures.
                         maximum: 1000000.0
                         minimum: 0.0
                         type: integer
@@ -388,7 +388,7 @@ spec:
                         maxLength: 64
                         type: string
                       time:
-                        description: When its pod was created.
+                        description: When the failed pod was created.
                         maxLength: 40
                         type: string
                     required:
@@ -398,7 +398,7 @@ spec:
                     - time
                     type: object
                   folder:
-                    description: "Folder on each control-plane node, with the backups and the script restore."
+                    description: Directory on each control-plane node that contains the backups and the restore script.
                     maxLength: 600
                     type: string
                   intervalMinutes:
@@ -407,7 +407,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   last:
-                    description: The newest proven backup.
+                    description: The newest verified backup.
                     properties:
                       bytes:
                         description: Size of the snapshot.
@@ -415,44 +415,44 @@ spec:
                         minimum: 0.0
                         type: integer
                       keys:
-                        description: Keys in it.
+                        description: Number of keys in the snapshot.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
                       keysCompared:
-                        description: Keys whose values were compared.
+                        description: Number of keys whose values were compared.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
                       member:
-                        description: Member that has sent the snapshot.
+                        description: Member that the snapshot was taken from.
                         maxLength: 253
                         type: string
                       name:
-                        description: "Name of its files, without the ending."
+                        description: "Name of the backup's files, without the extension."
                         maxLength: 300
                         type: string
                       node:
-                        description: Node that has the files.
+                        description: Node that stores the files.
                         maxLength: 253
                         type: string
                       proveMillis:
-                        description: Time to compare it with the live cluster.
+                        description: Time taken to verify the backup against the live cluster.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
                       restoreMillis:
-                        description: Measured time from the file to the first linearizable read.
+                        description: "Duration of the test restore, up to the first linearizable read."
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
                       revision:
-                        description: Revision of etcd in it.
+                        description: etcd revision of the snapshot.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
                       saveMillis:
-                        description: Time to save it.
+                        description: Time taken to save the snapshot.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
@@ -461,7 +461,7 @@ spec:
                         maxLength: 64
                         type: string
                       time:
-                        description: When it was taken.
+                        description: When the backup was taken.
                         maxLength: 40
                         type: string
                     required:
@@ -479,19 +479,19 @@ spec:
                     - time
                     type: object
                   nodes:
-                    description: What each control-plane node has.
+                    description: Backup status of each control-plane node.
                     items:
                       properties:
                         attemptTime:
-                          description: When a backup was last tried there.
+                          description: When a backup was last attempted on the node.
                           maxLength: 40
                           type: string
                         checkedTime:
-                          description: When a pod last looked after its folder.
+                          description: When a pod last checked the node's backup directory.
                           maxLength: 40
                           type: string
                         count:
-                          description: Proven backups on it.
+                          description: Number of verified backups on the node.
                           maximum: 1000000.0
                           minimum: 0.0
                           type: integer
@@ -500,7 +500,7 @@ spec:
                           maxLength: 253
                           type: string
                         newest:
-                          description: The newest of them.
+                          description: The newest verified backup on the node.
                           properties:
                             bytes:
                               description: Size of the snapshot.
@@ -508,44 +508,44 @@ spec:
                               minimum: 0.0
                               type: integer
                             keys:
-                              description: Keys in it.
+                              description: Number of keys in the snapshot.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             keysCompared:
-                              description: Keys whose values were compared.
+                              description: Number of keys whose values were compared.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             member:
-                              description: Member that has sent the snapshot.
+                              description: Member that the snapshot was taken from.
                               maxLength: 253
                               type: string
                             name:
-                              description: "Name of its files, without the ending."
+                              description: "Name of the backup's files, without the extension."
                               maxLength: 300
                               type: string
                             node:
-                              description: Node that has the files.
+                              description: Node that stores the files.
                               maxLength: 253
                               type: string
                             proveMillis:
-                              description: Time to compare it with the live cluster.
+                              description: Time taken to verify the backup against the live cluster.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             restoreMillis:
-                              description: Measured time from the file to the first linearizable read.
+                              description: "Duration of the test restore, up to the first linearizable read."
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             revision:
-                              description: Revision of etcd in it.
+                              description: etcd revision of the snapshot.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             saveMillis:
-                              description: Time to save it.
+                              description: Time taken to save the snapshot.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
@@ -554,7 +554,7 @@ spec:
                               maxLength: 64
                               type: string
                             time:
-                              description: When it was taken.
+                              description: When the backup was taken.
                               maxLength: 40
                               type: string
                           required:
@@ -572,19 +572,19 @@ spec:
                           - time
                           type: object
                         oldestTime:
-                          description: When its oldest backup was taken.
+                          description: When the node's oldest backup was taken.
                           maxLength: 40
                           type: string
                         problem:
-                          description: "A failed pod, shortened history or key change."
+                          description: "Problem on the node: a failed pod, a shortened backup history or changed keys."
                           maxLength: 1024
                           type: string
                         provenTools:
-                          description: Checksum of the tools that last restored a backup there.
+                          description: Checksum of the tools that last restored a backup on the node.
                           maxLength: 64
                           type: string
                         unusableImage:
-                          description: Image of its member that was found to lack the tools for a restore.
+                          description: "Image of the node's etcd member, if it lacks the tools for a restore."
                           maxLength: 1024
                           type: string
                       required:
@@ -602,7 +602,7 @@ spec:
                         maxLength: 300
                         type: string
                       secret:
-                        description: Secret that names the store.
+                        description: Secret that configures the store.
                         maxLength: 253
                         type: string
                       time:
@@ -610,7 +610,7 @@ spec:
                         maxLength: 40
                         type: string
                       uploadMillis:
-                        description: Time to send it and read it back.
+                        description: Time taken to upload the backup and read it back.
                         maximum: 9.007199254740991E15
                         minimum: 0.0
                         type: integer
@@ -624,7 +624,7 @@ spec:
                     description: Why the last upload failed; absent after a success.
                     properties:
                       count:
-                        description: Failures in a row.
+                        description: Number of consecutive failures.
                         maximum: 1000000.0
                         minimum: 0.0
                         type: integer
@@ -637,7 +637,7 @@ spec:
                         maxLength: 64
                         type: string
                       time:
-                        description: When its pod was created.
+                        description: When the failed pod was created.
                         maxLength: 40
                         type: string
                     required:
@@ -651,7 +651,7 @@ spec:
                     maxLength: 40
                     type: string
                   request:
-                    description: "The last value of the annotation mainstay.dev/backup whose backup has ended, well or not."
+                    description: The last value of the annotation mainstay.dev/backup whose backup has completed or failed.
                     maxLength: 253
                     type: string
                   runningOn:
@@ -668,11 +668,11 @@ spec:
                 - nodes
                 type: object
               clusterID:
-                description: etcd's id of the cluster.
+                description: etcd cluster ID.
                 pattern: "^[0-9a-f]{16}$"
                 type: string
               conditions:
-                description: docs/etcd-conditions.md explains them.
+                description: Conditions of etcd. See docs/etcd-conditions.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -681,25 +681,25 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: "Why, and what to do, for people."
+                      description: "Human-readable explanation, and what to do."
                       maxLength: 2048
                       type: string
                     observedGeneration:
-                      description: Generation of the resource that it was computed for.
+                      description: Generation of the resource that the condition was computed for.
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: integer
                     reason:
-                      description: "Why, as one word for programs."
+                      description: Machine-readable reason for the status.
                       maxLength: 64
                       minLength: 1
                       type: string
                     status:
-                      description: "Whether it holds. Unknown: nobody could find out."
+                      description: "Status of the condition: True, False, or Unknown if it could not be determined."
                       pattern: ^(True|False|Unknown)$
                       type: string
                     type:
-                      description: "What the condition is about, for example Ready."
+                      description: "Type of the condition, for example Ready."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -716,20 +716,20 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               disruption:
-                description: "Which node may be taken down now, over etcd and load balancers."
+                description: "Which nodes can be taken down now, considering both etcd and the load balancers."
                 properties:
                   allowed:
-                    description: "Whether any one node, whichever it is, may be taken down now."
+                    description: Whether any single node can be taken down now.
                     type: boolean
                   guard:
                     description: The drain guard; only with spec.disruption.guard.
                     properties:
                       gone:
-                        description: Cordoned nodes without a running guard pod. They count as switched off.
+                        description: Cordoned nodes without a running guard pod. They count as powered off.
                         items:
                           properties:
                             bootID:
-                              description: Its boot id when it lost its guard pod.
+                              description: Boot ID of the node when it lost its guard pod.
                               maxLength: 64
                               type: string
                             node:
@@ -750,16 +750,16 @@ spec:
                         maxItems: 64
                         type: array
                       leaderMoves:
-                        description: "The last moves of etcd's leadership that the operator asked for, oldest first. They do not count as LeaderChurn."
+                        description: "Recent etcd leadership transfers that the operator requested, oldest first. They do not count as LeaderChurn."
                         items:
                           properties:
                             term:
-                              description: Raft term of the leader that was asked to hand over.
+                              description: Raft term in which the leadership transfer was requested.
                               maximum: 9.007199254740991E15
                               minimum: 0.0
                               type: integer
                             time:
-                              description: When it was first asked.
+                              description: When the transfer was first requested.
                               maxLength: 40
                               type: string
                           required:
@@ -769,14 +769,14 @@ spec:
                         maxItems: 16
                         type: array
                       message:
-                        description: The state in words.
+                        description: Human-readable description of the state.
                         maxLength: 1024
                         type: string
                       permit:
                         description: The one node that may be drained now.
                         properties:
                           bootID:
-                            description: Its boot id when it got the permit.
+                            description: Boot ID of the node when the permit was granted.
                             maxLength: 64
                             type: string
                           node:
@@ -788,11 +788,11 @@ spec:
                             maxLength: 64
                             type: string
                           since:
-                            description: When it got the permit.
+                            description: When the permit was granted.
                             maxLength: 40
                             type: string
                           step:
-                            description: "MovingLeader, MovingTraffic, or Released once the drain can end."
+                            description: "MovingLeader, MovingTraffic, or Released once the drain can complete."
                             maxLength: 64
                             type: string
                         required:
@@ -803,22 +803,22 @@ spec:
                         - step
                         type: object
                       reason:
-                        description: The state in one word; docs/etcd-conditions.md lists them.
+                        description: Machine-readable state of the drain guard. See docs/etcd-conditions.md.
                         maxLength: 64
                         type: string
                       unguarded:
-                        description: Nodes whose drain nothing would hold back now.
+                        description: Nodes whose drain the guard cannot currently block.
                         items:
                           maxLength: 253
                           type: string
                         maxItems: 64
                         type: array
                       waiting:
-                        description: Drains that have begun and cannot end yet.
+                        description: Drains that have started and are blocked.
                         items:
                           properties:
                             message:
-                              description: "What it waits for, and what to do."
+                              description: "Why the drain is blocked, and what to do."
                               maxLength: 1024
                               type: string
                             node:
@@ -826,7 +826,7 @@ spec:
                               maxLength: 253
                               type: string
                             reason:
-                              description: "What it waits for, in one word."
+                              description: Machine-readable reason why the drain is blocked.
                               maxLength: 64
                               type: string
                             since:
@@ -846,11 +846,11 @@ spec:
                     - reason
                     type: object
                   message:
-                    description: The answer in words.
+                    description: Human-readable explanation of the result.
                     maxLength: 1024
                     type: string
                   nodes:
-                    description: "Nodes of which any one, but only one, may be taken down now."
+                    description: Nodes that are safe to take down now. Take down only one of them.
                     items:
                       maxLength: 253
                       type: string
@@ -861,7 +861,7 @@ spec:
                     maxLength: 64
                     type: string
                   validUntil:
-                    description: "Do not use the answer after this time. It passes if the status cannot be written, for example because the database is full."
+                    description: "Do not use the result after this time. It expires if the status cannot be written, for example because the database is full."
                     maxLength: 40
                     type: string
                 required:
@@ -871,7 +871,7 @@ spec:
                 - reason
                 type: object
               etcdVersion:
-                description: Lowest version among the members that answer.
+                description: Lowest version among the members that respond.
                 maxLength: 32
                 type: string
               failureDomains:
@@ -879,7 +879,7 @@ spec:
                 items:
                   properties:
                     ifLost:
-                      description: What becomes of quorum if the zone fails now.
+                      description: Effect on the quorum if the zone fails now.
                       enum:
                       - QuorumKept
                       - QuorumLost
@@ -890,7 +890,7 @@ spec:
                       maxLength: 63
                       type: string
                     voters:
-                      description: Voters in it.
+                      description: Number of voters in the zone.
                       maximum: 16.0
                       minimum: 0.0
                       type: integer
@@ -909,7 +909,7 @@ spec:
                 items:
                   properties:
                     from:
-                      description: The state before.
+                      description: The previous state.
                       enum:
                       - AtRisk
                       - Degraded
@@ -920,11 +920,11 @@ spec:
                       - Unknown
                       type: string
                     observedBy:
-                      description: Replica of the operator that saw it.
+                      description: Operator replica that observed the change.
                       maxLength: 253
                       type: string
                     reason:
-                      description: Why it changed.
+                      description: Why the state changed.
                       maxLength: 512
                       type: string
                     time:
@@ -932,7 +932,7 @@ spec:
                       maxLength: 40
                       type: string
                     to:
-                      description: The state after.
+                      description: The new state.
                       enum:
                       - AtRisk
                       - Degraded
@@ -955,7 +955,7 @@ spec:
                 description: The raft leader.
                 properties:
                   memberID:
-                    description: Id of the member.
+                    description: ID of the member.
                     pattern: "^[0-9a-f]{16}$"
                     type: string
                   name:
@@ -963,7 +963,7 @@ spec:
                     maxLength: 253
                     type: string
                   node:
-                    description: Node that runs it.
+                    description: Node that runs the leader.
                     maxLength: 253
                     type: string
                   since:
@@ -985,7 +985,7 @@ spec:
                 items:
                   properties:
                     alarms:
-                      description: Alarms that etcd holds for this member.
+                      description: Active etcd alarms of the member.
                       items:
                         enum:
                         - CORRUPT
@@ -994,11 +994,11 @@ spec:
                       maxItems: 4
                       type: array
                     certNotAfter:
-                      description: When the first certificate of the chain expires that the member showed last.
+                      description: Earliest expiry time in the certificate chain that the member last presented.
                       maxLength: 40
                       type: string
                     clientURLs:
-                      description: Its addresses for clients.
+                      description: Client URLs of the member.
                       items:
                         maxLength: 300
                         type: string
@@ -1010,7 +1010,7 @@ spec:
                       minimum: 0.0
                       type: integer
                     health:
-                      description: What its last probe showed.
+                      description: Result of the member's last probe.
                       enum:
                       - Isolated
                       - NoLeader
@@ -1021,23 +1021,23 @@ spec:
                       - Unstarted
                       type: string
                     id:
-                      description: Id of the member.
+                      description: ID of the member.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     ifLost:
-                      description: What becomes of quorum if this member fails now.
+                      description: Effect on the quorum if this member fails now.
                       enum:
                       - QuorumKept
                       - QuorumLost
                       - Unknown
                       type: string
                     inUsePercent:
-                      description: Share of the file that holds data.
+                      description: Percentage of the file that holds data.
                       maximum: 100.0
                       minimum: 0.0
                       type: integer
                     lastSeen:
-                      description: "When the member last answered, as of the last write."
+                      description: "When the member last responded, as of the last status update."
                       maxLength: 40
                       type: string
                     lastTransitionTime:
@@ -1045,7 +1045,7 @@ spec:
                       maxLength: 40
                       type: string
                     message:
-                      description: Details of its health.
+                      description: Details of the member's health.
                       maxLength: 512
                       type: string
                     name:
@@ -1057,19 +1057,19 @@ spec:
                       maxLength: 253
                       type: string
                     peerURLs:
-                      description: Its addresses for other members.
+                      description: Peer URLs of the member.
                       items:
                         maxLength: 300
                         type: string
                       maxItems: 8
                       type: array
                     quotaPercent:
-                      description: Share of the space quota in use; from etcd 3.6 on.
+                      description: Percentage of the space quota in use; from etcd 3.6 on.
                       maximum: 100.0
                       minimum: 0.0
                       type: integer
                     raftLag:
-                      description: How far the member follows raft's log.
+                      description: How far the member lags behind the raft log.
                       enum:
                       - Behind
                       - Current
@@ -1077,7 +1077,7 @@ spec:
                       - Unknown
                       type: string
                     role:
-                      description: What it does in raft.
+                      description: Raft role of the member.
                       enum:
                       - Follower
                       - Leader
@@ -1086,14 +1086,14 @@ spec:
                       - Unstarted
                       type: string
                     safeToDisrupt:
-                      description: "Whether the member's node may be taken down now: quorum and the virtual IPs are shown to outlive it."
+                      description: "Whether the member's node can be taken down now: the quorum and the virtual IPs are confirmed to remain available without it."
                       type: boolean
                     version:
-                      description: As the member says.
+                      description: etcd version that the member reports.
                       maxLength: 32
                       type: string
                     voter:
-                      description: Whether it counts for the quorum. Learners do not.
+                      description: Whether the member counts towards the quorum. Learners do not.
                       type: boolean
                     zone:
                       description: "Label topology.kubernetes.io/zone of the node, or zone of the endpoint."
@@ -1114,23 +1114,23 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               nodesWithoutMember:
-                description: "Selected nodes that run no member, for more than 15 minutes."
+                description: Selected nodes that have had no member for more than 15 minutes.
                 items:
                   maxLength: 253
                   type: string
                 maxItems: 16
                 type: array
               observedGeneration:
-                description: Generation of the resource that this status is about; -1 before the first reconcile.
+                description: Generation of the resource that this status describes; -1 before the first reconciliation.
                 maximum: 9.007199254740991E15
                 minimum: -1.0
                 type: integer
               orphanMembers:
-                description: "Members that answer nobody and that no node runs, for more than 15 minutes."
+                description: Members that have been unreachable and without a node for more than 15 minutes.
                 items:
                   properties:
                     id:
-                      description: Id of the member.
+                      description: ID of the member.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     name:
@@ -1138,18 +1138,18 @@ spec:
                       maxLength: 253
                       type: string
                     peerURL:
-                      description: Its address for other members.
+                      description: Peer URL of the member.
                       maxLength: 300
                       type: string
                     removable:
-                      description: Whether the voters that answer have a quorum without it.
+                      description: Whether the responding voters have a quorum without this member.
                       type: boolean
                     since:
-                      description: Since when it is an orphan.
+                      description: When the member became an orphan.
                       maxLength: 40
                       type: string
                     why:
-                      description: Why it is removable or not.
+                      description: Why the member can or cannot be removed.
                       maxLength: 512
                       type: string
                   required:
@@ -1164,11 +1164,11 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               plannedActions:
-                description: "What should be done, most urgent first; only with spec.actions.mode Recommend or Repair."
+                description: "Recommended actions, most urgent first; only with spec.actions.mode Recommend or Repair."
                 items:
                   properties:
                     blockedBy:
-                      description: Every gate that says no. Absent without one.
+                      description: Safety checks that block the action. Absent if none does.
                       items:
                         properties:
                           gate:
@@ -1195,7 +1195,7 @@ spec:
                             - ViewsAgree
                             type: string
                           message:
-                            description: Why it fails.
+                            description: Why the check fails.
                             maxLength: 512
                             type: string
                         required:
@@ -1205,23 +1205,23 @@ spec:
                       maxItems: 16
                       type: array
                     command:
-                      description: To be run as it is. Absent while blocked.
+                      description: "Command to run, without changes. Absent while the action is blocked."
                       maxLength: 2048
                       type: string
                     member:
-                      description: "Its node, or its name, or its id."
+                      description: "The member's node, or else its name or ID."
                       maxLength: 253
                       type: string
                     memberID:
-                      description: Id of the member that it is about.
+                      description: ID of the affected member.
                       pattern: "^[0-9a-f]{16}$"
                       type: string
                     since:
-                      description: Since when it is called for.
+                      description: When the action was first recommended.
                       maxLength: 40
                       type: string
                     type:
-                      description: "What to do: docs/etcd-repairs.md#recommendations."
+                      description: Type of the action. See docs/etcd-repairs.md#recommendations.
                       enum:
                       - Defragment
                       - DisarmNoSpace
@@ -1230,7 +1230,7 @@ spec:
                       - RemoveOrphan
                       type: string
                     why:
-                      description: What it is good for.
+                      description: Why the action is recommended.
                       maxLength: 512
                       type: string
                   required:
@@ -1241,30 +1241,30 @@ spec:
                 maxItems: 32
                 type: array
               probe:
-                description: The round of probes that this status is based on.
+                description: The probe that this status is based on.
                 properties:
                   time:
-                    description: Time of the round.
+                    description: Time of the probe.
                     maxLength: 40
                     type: string
                 required:
                 - time
                 type: object
               quorum:
-                description: The numbers behind the state.
+                description: Quorum and fault tolerance.
                 properties:
                   faultToleranceNominal:
-                    description: Failures that this many voters survive when all are well.
+                    description: Number of voter failures that etcd tolerates when all voters are healthy.
                     maximum: 8.0
                     minimum: 0.0
                     type: integer
                   faultToleranceNow:
-                    description: "Further voters that may fail from here. A lower bound: unknown voters do not count. Negative while quorum is lost: so many voters have to come back. Absent while it is not known."
+                    description: "Number of additional voter failures that etcd tolerates now. This is a lower bound: unknown voters do not count. While quorum is lost it is negative, and gives the number of voters that must recover. Absent if unknown."
                     maximum: 8.0
                     minimum: -16.0
                     type: integer
                   faultToleranceUpper:
-                    description: The same if every unknown voter takes part.
+                    description: "Upper bound of the current fault tolerance, which assumes that every unknown voter is healthy."
                     maximum: 8.0
                     minimum: -16.0
                     type: integer
@@ -1283,7 +1283,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   precision:
-                    description: "How the quorum or its loss is known. Inferred: some voters cannot be asked, but all other signs show a loss. None: it is not known."
+                    description: "How the quorum or its loss was determined. Inferred: some voters cannot be probed, but all other signs show a loss. None: it is unknown."
                     enum:
                     - Inferred
                     - None
@@ -1295,7 +1295,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   unknown:
-                    description: "Voters that may or may not take part: they cannot be asked."
+                    description: "Voters whose state is unknown, because they cannot be probed."
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
@@ -1314,14 +1314,14 @@ spec:
                 - votingMembers
                 type: object
               quorumText:
-                description: "Voters that take part, of all voters."
+                description: "Number of participating voters, out of all voters."
                 maxLength: 16
                 type: string
               recoveryPlan:
-                description: "How to get the quorum back. It appears when the quorum is lost, and stays the same until the old cluster has a quorum again, or the new one has as many voters."
+                description: "Plan to recover from quorum loss. It appears when the quorum is lost, and stays the same until the old cluster has a quorum again, or the new one has as many voters."
                 properties:
                   member:
-                    description: "Its node, or its name, or its id."
+                    description: "The member's node, or else its name or ID."
                     maxLength: 253
                     type: string
                   memberID:
@@ -1339,7 +1339,7 @@ spec:
                     minimum: 0.0
                     type: integer
                   steps:
-                    description: "What a person has to do, in this order. The lines after the first are commands for a shell."
+                    description: "Manual recovery steps, in order. In each step, the lines after the first are shell commands."
                     items:
                       maxLength: 2048
                       type: string
@@ -1349,14 +1349,14 @@ spec:
                 - steps
                 type: object
               repairs:
-                description: What the operator has changed in etcd; only with spec.actions.mode Repair.
+                description: Repairs that the operator has run; only with spec.actions.mode Repair.
                 properties:
                   actions:
-                    description: "The last repairs, oldest first."
+                    description: "Recent repairs, oldest first."
                     items:
                       properties:
                         memberID:
-                          description: Id of the member that it is about.
+                          description: ID of the affected member.
                           pattern: "^[0-9a-f]{16}$"
                           type: string
                         message:
@@ -1364,18 +1364,18 @@ spec:
                           maxLength: 1024
                           type: string
                         result:
-                          description: "Whether it has ended, and how."
+                          description: Progress or result of the repair.
                           enum:
                           - Failed
                           - Running
                           - Succeeded
                           type: string
                         time:
-                          description: When it began.
+                          description: When the repair started.
                           maxLength: 40
                           type: string
                         type:
-                          description: "RemoveOrphan, MoveLeader, or DisarmNoSpace for the whole cure of a full database."
+                          description: "RemoveOrphan, MoveLeader, or DisarmNoSpace for the entire NOSPACE recovery of a full database."
                           enum:
                           - Defragment
                           - DisarmNoSpace
@@ -1392,16 +1392,16 @@ spec:
                     maxItems: 16
                     type: array
                   leaderMoves:
-                    description: "The last moves of etcd's leadership off a cordoned node, oldest first. They do not count as LeaderChurn."
+                    description: "Recent etcd leadership transfers away from a cordoned node, oldest first. They do not count as LeaderChurn."
                     items:
                       properties:
                         term:
-                          description: Raft term of the leader that was asked to hand over.
+                          description: Raft term in which the leadership transfer was requested.
                           maximum: 9.007199254740991E15
                           minimum: 0.0
                           type: integer
                         time:
-                          description: When it was first asked.
+                          description: When the transfer was first requested.
                           maxLength: 40
                           type: string
                       required:
@@ -1411,11 +1411,11 @@ spec:
                     maxItems: 16
                     type: array
                   nodes:
-                    description: The Node on which each member last worked. Only its deletion allows a removal.
+                    description: The Node on which each member was last healthy. Only its deletion allows a removal.
                     items:
                       properties:
                         memberID:
-                          description: Id of the member.
+                          description: ID of the member.
                           pattern: "^[0-9a-f]{16}$"
                           type: string
                         node:
@@ -1435,7 +1435,7 @@ spec:
                     type: array
                 type: object
               state:
-                description: "The worst thing that is true now, after its hold time."
+                description: "Overall state of etcd: the most severe state that applies and has lasted for its hold time."
                 enum:
                 - AtRisk
                 - Degraded

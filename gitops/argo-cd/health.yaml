@@ -1,4 +1,4 @@
-# Without this, Argo CD shows every resource of Mainstay as healthy, also while the address is dead.
+# Without this, Argo CD shows every resource of Mainstay as healthy, even while the virtual IP is down.
 # Add it to the ConfigMap of your installation:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file health.yaml
 data:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: mainstay
-description: Keeps a self-managed Kubernetes control plane reachable, and says how many failures it still survives.
+description: Keeps a self-managed Kubernetes control plane reachable, and reports how many more failures it tolerates.
 type: application
 version: 0.3.0
 appVersion: "0.3.0"

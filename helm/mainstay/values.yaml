@@ -1,7 +1,7 @@
-# Every value is described in values.schema.json; an unknown or misspelt one is refused.
+# Every value is described in values.schema.json; an unknown or misspelt one is rejected.
 
-# The image of the operator and of the data plane. Each of the two values wins over that of operator.image
-# and dataplane.image, unless it is empty. A digest there wins over this tag.
+# The image of the operator and of the data plane. Each of the two values overrides that of operator.image
+# and dataplane.image, unless it is empty. A digest there overrides this tag.
 image:
   repository: ""
   tag: ""
@@ -12,7 +12,7 @@ operator:
     tag: dev
     digest: ""
     pullPolicy: IfNotPresent
-  # The operator's pages and metrics, on the network of every control-plane node.
+  # The operator's status page and HTTP endpoints, on the network of every control-plane node.
   port: 9430
   # Each replica reaches the API servers on this port of the nodes, and needs no Service for it.
   apiServerPort: 6443
@@ -28,7 +28,7 @@ operator:
   # these two chooses other nodes.
   nodeSelector: {}
   affinity: {}
-  # As the data plane does. helm --wait then also waits for the replica of a node that is down.
+  # Like the data plane. helm --wait then also waits for the replica of a node that is down.
   tolerateAllTaints: true
   tolerations: []
   priorityClassName: system-cluster-critical
@@ -55,7 +55,7 @@ kubeVip:
     digest: ""
 
 kubernetesService:
-  # Lets the operator write where the Service default/kubernetes leads, and so where the pods send their
+  # Lets the operator write the endpoints of the Service default/kubernetes, to which pods send their
   # tokens. Only a ControlPlaneEndpoint with kubernetesService: VirtualIP needs it.
   enabled: false
 
@@ -70,7 +70,7 @@ deletionGuard:
   enabled: false
 
 addressPools:
-  # Lets an AddressPool give addresses to Services of type LoadBalancer. The operator may then read all
+  # Lets an AddressPool assign addresses to Services of type LoadBalancer. The operator may then read all
   # Services and write their status. See docs/services.md.
   enabled: false
   # Also serves Services without a loadBalancerClass. No other load balancer may then serve them.
@@ -81,7 +81,7 @@ seLinuxType: ""
 
 imagePullSecrets: []
 
-# On every object of the chart; the annotations not on the CRDs.
+# Added to every object of the chart. The CRDs get only the labels.
 commonLabels: {}
 commonAnnotations: {}
 
@@ -92,23 +92,23 @@ global:
   imagePullSecrets: []
 
 etcd:
-  # A client certificate for etcd can read all that the cluster stores. Off: EtcdTopology reports
-  # Unknown, the virtual IP works as before.
+  # A client certificate for etcd can read all cluster data. If disabled, EtcdTopology reports
+  # Unknown; the virtual IP is not affected.
   certificates:
     enabled: true
     hostPath: /etc/kubernetes/pki/etcd
     ca: ca.crt
     certificate: healthcheck-client.crt
     key: healthcheck-client.key
-    # Without that key in kubeadm's folder, the certificates of k3s or RKE2 are used. Their two folders
+    # Without that key in kubeadm's directory, the certificates of k3s or RKE2 are used. Their two directories
     # below /var/lib/rancher are created, empty, where they are missing.
     search: true
-    # Reads files that belong to another user than root, with the capability DAC_OVERRIDE.
+    # Reads files that belong to a user other than root, with the capability DAC_OVERRIDE.
     anyOwner: true
   # The members of etcd and the steps to recover it, in /var/lib/mainstay/recovery.txt on each node.
   recoveryFile: true
   # Secrets of the release's namespace with ca.crt, tls.crt and tls.key, that an EtcdTopology of an
-  # external etcd may name. What is not in this list cannot be used, whoever writes the resource.
+  # external etcd may name. Unlisted Secrets cannot be used, whoever writes the resource.
   secrets: []
 
 backup:
@@ -117,33 +117,33 @@ backup:
   enabled: false
   # On every control-plane node, for root only. A disk other than etcd's is better.
   hostPath: /var/lib/mainstay/etcd
-  # An image of etcd, for an etcd that is no static pod, or whose own image cannot restore.
+  # An image of etcd, for an etcd that is not a static pod, or whose own image cannot restore.
   image: ""
-  # Secrets of the release's namespace that name an off-site store. What is not in this list cannot be
+  # Secrets of the release's namespace that configure an off-site store. Unlisted Secrets cannot be
   # used, whoever writes the resource.
   secrets: []
-  # Whether the cluster's CAs, its key for tokens and its encryption configuration go off-site too.
+  # Whether the cluster's CAs, service account key and encryption configuration are also uploaded off-site.
   keys: true
 
 maintenance:
   # Lets an EtcdTopology have spec.disruption.guard and spec.actions.mode Repair. The operator may then
-  # create PodDisruptionBudgets in its namespace, and changes etcd as these fields ask.
+  # create PodDisruptionBudgets in its namespace, and changes etcd as these fields specify.
   enabled: false
 
 monitors:
-  # PodMonitors of the Prometheus operator, for the metrics of the operator and of the nodes. Off: they
+  # PodMonitors of the Prometheus operator, for the metrics of the operator and of the nodes. They
   # need its CRD PodMonitor.
   enabled: false
   labels: {}
   interval: 30s
 
 alerts:
-  # Alert rules over the operator's metrics. Off: they need the PrometheusRule CRD of the Prometheus
+  # Alerting rules for the operator's metrics. They need the PrometheusRule CRD of the Prometheus
   # operator, and the metrics of the operator: monitors.enabled.
   enabled: false
-  # Many Prometheus installations take only rules with a label of theirs, such as release: prometheus.
+  # Many Prometheus installations select only rules with a specific label, such as release: prometheus.
   labels: {}
-  # Where people can read the folder docs/ of this project. Every alert links to its section there.
+  # Base URL of this project's docs/ directory. Every alert links to its section there.
   runbookBaseUrl: ""
 
 dashboards:
@@ -155,6 +155,6 @@ dashboards:
 
 crds:
   enabled: true
-  # Without a CRD its resources are gone. The virtual IPs would stay (deletionPolicy Orphan), but
-  # nobody would look after them.
+  # Deleting a CRD deletes its resources. The virtual IPs would stay (deletionPolicy Orphan), but
+  # they would be unmanaged.
   keep: true

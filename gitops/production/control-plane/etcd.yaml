@@ -1,4 +1,4 @@
-# Watches etcd, takes backups that reach back a week, and guards drains.
+# Watches etcd, takes backups with a week's retention, and guards drains.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:
@@ -11,5 +11,5 @@ spec:
     keepDays: 7
   disruption:
     guard: true
-  # Lets Mainstay remove a dead member and cure a full database. See docs/etcd-repairs.md.
+  # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd-repairs.md.
   # actions: {mode: Repair}

@@ -38,7 +38,7 @@ metadata: {name: control-plane, namespace: flux-system}
 spec:
   interval: 10m
   retryInterval: 1m
-  # Not the operator: a release that fails must not hold back a change of the endpoint.
+  # Not the operator: a release that fails must not block a change of the endpoint.
   dependsOn: [{name: mainstay-crds}]
   sourceRef: {kind: GitRepository, name: mainstay}
   path: ./gitops/production/control-plane

@@ -1,4 +1,4 @@
-# How many etcd members this cluster can still lose.
+# Monitors etcd's quorum and fault tolerance.
 # Applied over production.yaml, it turns backups and the drain guard off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology

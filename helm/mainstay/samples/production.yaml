@@ -1,4 +1,4 @@
-# A virtual IP, backups that reach back a week, and the drain guard. The chart needs values-production.yaml.
+# A virtual IP, backups with a week's retention, and the drain guard. The chart needs values-production.yaml.
 apiVersion: mainstay.dev/v1alpha1
 kind: ControlPlaneEndpoint
 metadata:
@@ -20,5 +20,5 @@ spec:
     keepDays: 7
   disruption:
     guard: true
-  # Lets Mainstay remove a dead member and cure a full database. See docs/etcd-repairs.md.
+  # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd-repairs.md.
   # actions: {mode: Repair}

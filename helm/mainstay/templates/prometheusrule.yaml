@@ -30,7 +30,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: One more failure stops etcd {{ "{{ $labels.topology }}" }}.
-      description: Quorum stands, but no further member may fail. Take no node down; repair the member or the link that kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} names.
+      description: etcd has a quorum, but tolerates no further member failure. Do not take a node down; repair the member or the link that kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} names.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdtoleranceexhausted
   # A replica that is cut off says Unknown, and one alone may miss a member: all have to say it.
   - alert: MainstayEtcdAtRisk
@@ -38,8 +38,8 @@ groups:
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: etcd {{ "{{ $labels.topology }}" }} is at risk, although a further member may fail.
-      description: The loss of one zone would stop it, fewer failures are survived than you expect, a member reports corrupted data, or certificates are about to expire. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says which.
+      summary: etcd {{ "{{ $labels.topology }}" }} is at risk, although it tolerates another member failure.
+      description: The loss of one zone would stop it, its fault tolerance is lower than expected, a member reports corrupted data, or certificates are about to expire. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says which.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdatrisk
   - alert: MainstayEtcdReadOnly
     expr: max by (topology) (mainstay_etcd_state{state="ReadOnly"}) == 1
@@ -55,15 +55,15 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: etcd {{ "{{ $labels.topology }}" }} has lost its quorum.
-      description: The API server cannot write, and kubectl may not answer. On a control-plane node, curl -s 127.0.0.1:{{ $port }} tells the members that are out and the steps of the recovery.
+      description: The API server cannot write, and kubectl may not answer. On a control-plane node, curl -s 127.0.0.1:{{ $port }} shows the failed members and the recovery steps.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdquorumlost
   - alert: MainstayEtcdQuorumUnknown
     expr: min by (topology) (mainstay_etcd_state{state="Unknown"}) == 1
     for: 2m
     labels: {severity: critical}
     annotations:
-      summary: No replica can tell whether etcd {{ "{{ $labels.topology }}" }} has a quorum.
-      description: The credentials are missing or refused, or no member is reachable from any replica. Nothing follows about etcd itself; the condition QuorumAvailable has the reason.
+      summary: No operator replica can determine whether etcd {{ "{{ $labels.topology }}" }} has a quorum.
+      description: The credentials are missing or refused, or no member is reachable from any replica. etcd itself may be healthy; the condition QuorumAvailable has the reason.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdquorumunknown
   - alert: MainstayEtcdSplitBrain
     expr: max by (topology) (mainstay_etcd_state{state="SplitBrain"}) == 1
@@ -79,7 +79,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: A replica has not observed etcd {{ "{{ $labels.topology }}" }} for {{ "{{ $value | humanizeDuration }}" }}.
-      description: Its prober stands still, so its report says Unknown. Look at the log of the operator's pod {{ "{{ $labels.instance }}" }}.
+      description: Its probes are stuck, so it reports Unknown. Check the log of the operator's pod {{ "{{ $labels.instance }}" }}.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdobservationstale
   - alert: MainstayEtcdCertificateExpiring
     expr: min by (topology, member, node) (mainstay_etcd_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
@@ -87,7 +87,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The certificate of etcd member {{ "{{ $labels.member }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
-      description: Once it has expired, API servers and the other members refuse the member. Renew it (kubeadm certs renew all where kubeadm made it) and restart the member, one at a time.
+      description: Once it has expired, API servers and the other members refuse the member. Renew it (kubeadm certs renew all if kubeadm issued it) and restart the member, one at a time.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdcertificateexpiring
   - alert: MainstayEtcdCertificateEnding
     expr: min by (topology, member, node) (mainstay_etcd_certificate_expiry_timestamp_seconds) - time() < 86400
@@ -95,7 +95,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The certificate of etcd member {{ "{{ $labels.member }}" }} expires within a day, or has expired.
-      description: kubeadm makes those of all members on the same day, so the quorum may end with it. Renew it (kubeadm certs renew all where kubeadm made it) and restart the member, one at a time.
+      description: kubeadm issues all members' certificates on the same day, so etcd may lose its quorum. Renew it (kubeadm certs renew all if kubeadm issued it) and restart the member, one at a time.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdcertificateending
   # Not the condition on the resource: a corrupted etcd refuses to store it.
   - alert: MainstayEtcdCorrupt
@@ -104,7 +104,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: A member of etcd {{ "{{ $labels.topology }}" }} has corrupted data.
-      description: Nobody knows which member is right. Take no node down, save a snapshot of each member, and replace the member that curl -s 127.0.0.1:{{ $port }} on a control-plane node names.
+      description: It is unknown which member has the correct data. Do not take a node down. Save a snapshot of each member, and replace the member that curl -s 127.0.0.1:{{ $port }} on a control-plane node names.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdcorrupt
   - alert: MainstayEtcdQuotaHigh
     expr: max by (kind, name, reason) (mainstay_condition{type="StorageHealthy",status="False",reason=~"QuotaHigh|QuotaCritical"}) == 1
@@ -112,15 +112,15 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The database of etcd {{ "{{ $labels.name }}" }} is nearly full.
-      description: When it is full, etcd refuses every write. Compact and defragment it, look for what writes so much, or raise the quota. Defragmenting etcd before 3.5.23, or 3.6.0 to 3.6.4, can damage data, so raise the quota there instead.
+      description: When it is full, etcd refuses every write. Compact and defragment it, find the source of the writes, or raise the quota. Defragmenting etcd before 3.5.23, or 3.6.0 to 3.6.4, can damage data, so raise the quota there instead.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdquotahigh
   - alert: MainstayEtcdMembershipWrong
     expr: max by (kind, name, reason) (mainstay_condition{type="MembershipConsistent",status="False"}) == 1
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: The member list of etcd {{ "{{ $labels.name }}" }} is not as it should be ({{ "{{ $labels.reason }}" }}).
-      description: A member without a node, a node without a member, or an even number of voters costs tolerance. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} says which.
+      summary: The member list of etcd {{ "{{ $labels.name }}" }} is inconsistent ({{ "{{ $labels.reason }}" }}).
+      description: A member without a node, a node without a member, or an even number of voters reduces fault tolerance. kubectl describe etcdtopo {{ "{{ $labels.name }}" }} says which.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdmembershipwrong
   - alert: MainstayEtcdSlow
     expr: max by (kind, name, reason) (mainstay_condition{type="PerformanceHealthy",status="False",reason!="MetricsUnavailable"}) == 1
@@ -137,7 +137,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The drain of {{ "{{ $labels.node }}" }} has been waiting for {{ "{{ $value | humanizeDuration }}" }}.
-      description: The drain guard holds it back. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says why. If the drain was cancelled, uncordon the node.
+      description: The drain guard is blocking it. kubectl describe etcdtopo {{ "{{ $labels.topology }}" }} says why. If the drain was cancelled, uncordon the node.
       runbook_url: {{ $docs }}/alerts.md#mainstaydrainwaiting
   # The second part is for backups that the chart does not allow, which have no metrics.
   - alert: MainstayEtcdBackupOverdue
@@ -153,7 +153,7 @@ groups:
     for: 0m
     labels: {severity: critical}
     annotations:
-      summary: The last backup of etcd {{ "{{ $labels.name }}" }} failed its proof.
+      summary: The last backup of etcd {{ "{{ $labels.name }}" }} failed verification.
       description: It could not be restored, or its data differ. A disk or a member may be damaged. The condition BackupRestorable has the cause.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupnotrestorable
   - alert: MainstayEtcdBackupOffsiteFailing
@@ -161,7 +161,7 @@ groups:
     for: 45m
     labels: {severity: warning}
     annotations:
-      summary: The backups of etcd {{ "{{ $labels.name }}" }} do not reach the off-site store.
+      summary: The backups of etcd {{ "{{ $labels.name }}" }} cannot be uploaded to the off-site store.
       description: Only the control-plane nodes have the newest backups. The condition BackupCurrent has the cause.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackupoffsitefailing
   - alert: MainstayEtcdBackupHistoryShortened
@@ -170,7 +170,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: Node {{ "{{ $labels.node }}" }} has deleted backups of etcd {{ "{{ $labels.topology }}" }} for lack of space.
-      description: It has fewer backups than spec.backup asks for. Free space there, or set the chart's value backup.hostPath to a folder on another disk.
+      description: It has fewer backups than spec.backup specifies. Free space there, or set the chart's value backup.hostPath to a directory on another disk.
       runbook_url: {{ $docs }}/alerts.md#mainstayetcdbackuphistoryshortened
 - name: mainstay-endpoint
   rules:
@@ -179,8 +179,8 @@ groups:
     for: 15s
     labels: {severity: critical}
     annotations:
-      summary: Virtual IP {{ "{{ $labels.address }}" }} answers no replica.
-      description: Clients of the API server get no answer either. The conditions HolderUnique and BackendsHealthy of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} say on which side to look.
+      summary: Virtual IP {{ "{{ $labels.address }}" }} is unreachable from all operator replicas.
+      description: Clients of the API server cannot reach it either. The conditions HolderUnique and BackendsHealthy of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} show whether the holder or the API servers are at fault.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipnotanswering
   # Only the way from this one node is broken.
   - alert: MainstayVirtualIPNotAnsweringSomewhere
@@ -188,8 +188,8 @@ groups:
     for: 2m
     labels: {severity: warning}
     annotations:
-      summary: Virtual IP {{ "{{ $labels.address }}" }} does not answer the replica {{ "{{ $labels.instance }}" }}, but others.
-      description: A switch that missed the gratuitous ARP, or a firewall between that node and the holder.
+      summary: Virtual IP {{ "{{ $labels.address }}" }} is unreachable from the replica {{ "{{ $labels.instance }}" }}, but reachable from others.
+      description: The likely cause is a switch that missed the gratuitous ARP, or a firewall between that node and the holder.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipnotansweringsomewhere
   - alert: MainstayClientPortUnreachable
     expr: max by (kind, name) (mainstay_condition{type="Available",status="False",reason="ClientPortUnreachable"}) == 1
@@ -204,8 +204,8 @@ groups:
     for: 30s
     labels: {severity: critical}
     annotations:
-      summary: No node that reports has the virtual IP {{ "{{ $labels.address }}" }}.
-      description: kubectl get cpep {{ "{{ $labels.endpoint }}" }} -o yaml, status.nodes. All Fault means that no HAProxy answers; all Stopped, no keepalived.
+      summary: No reporting node has the virtual IP {{ "{{ $labels.address }}" }}.
+      description: Check status.nodes in kubectl get cpep {{ "{{ $labels.endpoint }}" }} -o yaml. If all nodes are Fault, no HAProxy responds. If all are Stopped, no keepalived is running.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipwithoutholder
   - alert: MainstayVirtualIPWithSeveralHolders
     expr: max by (endpoint, address) (mainstay_endpoint_holders) > 1
@@ -213,7 +213,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: Several nodes have the virtual IP {{ "{{ $labels.address }}" }}.
-      description: They cannot hear each other, so connections go to one or the other. Check IP protocol 112 between the nodes of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}, in both directions.
+      description: They do not receive each other's VRRP advertisements, so connections go to one or the other. Check IP protocol 112 between the nodes of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}, in both directions.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipwithseveralholders
   # The metric of the alert above counts only nodes that report.
   - alert: MainstayVirtualIPOnSilentMachine
@@ -231,8 +231,8 @@ groups:
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: Virtual IP {{ "{{ $labels.address }}" }} moves again and again.
-      description: Every move resets the connections of all clients. status.failover of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} has the cause of each. A node without CPU to spare is the usual one.
+      summary: Virtual IP {{ "{{ $labels.address }}" }} is flapping between nodes.
+      description: Every move resets the connections of all clients. status.failover of ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }} has the cause of each. The usual cause is CPU starvation on a node.
       runbook_url: {{ $docs }}/alerts.md#mainstayvirtualipmovesoften
   - alert: MainstayNodePartialFailure
     expr: max by (endpoint, node, evidence) (mainstay_endpoint_partial_failure) == 1
@@ -264,7 +264,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} does not survive the loss of one more node.
+      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} cannot tolerate the loss of one more node.
       description: A node is down or cannot take the address over. Take no other node down before it is back; the condition FaultTolerant has the details.
       runbook_url: {{ $docs }}/alerts.md#mainstayendpointnotfaulttolerant
   - alert: MainstayServiceAccountKeysDiffer
@@ -288,7 +288,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The API servers do not name a virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} in their certificates.
+      summary: The API servers do not list a virtual IP of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} in their certificates.
       description: Clients that use this address refuse the connection. The condition CertificateCoversEndpoint has the commands that repair it.
       runbook_url: {{ $docs }}/alerts.md#mainstayaddressnotincertificate
   # A former leader goes on telling what it saw last, so the latest date is the newest.
@@ -298,7 +298,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The certificate of the API server on {{ "{{ $labels.node }}" }} expires in {{ "{{ $value | humanizeDuration }}" }}.
-      description: Once it has expired, every client refuses this API server. Renew it (kubeadm certs renew all where kubeadm made it) and restart the API server, on one node after the other.
+      description: Once it has expired, every client refuses this API server. Renew it (kubeadm certs renew all if kubeadm issued it) and restart the API server, one node at a time.
       runbook_url: {{ $docs }}/alerts.md#mainstayapiservercertificateexpiring
   - alert: MainstayConfigurationNotApplied
     expr: max by (kind, name, reason) (mainstay_condition{type="ConfigurationApplied",status="False"}) == 1
@@ -306,7 +306,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: A node does not have the newest configuration of ControlPlaneEndpoint {{ "{{ $labels.name }}" }}.
-      description: The roll-out waits for something. The condition ConfigurationApplied names the node or the reason.
+      description: The rollout is blocked. The condition ConfigurationApplied names the node or the reason.
       runbook_url: {{ $docs }}/alerts.md#mainstayconfigurationnotapplied
 - name: mainstay-pool
   rules:
@@ -325,7 +325,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: No node that reports has the address {{ "{{ $labels.address }}" }} of AddressPool {{ "{{ $labels.pool }}" }}.
+      summary: No reporting node has the address {{ "{{ $labels.address }}" }} of AddressPool {{ "{{ $labels.pool }}" }}.
       description: Its Services do not answer there. With externalTrafficPolicy Local, this includes a Service without a ready pod on a node of the pool. The Service's condition mainstay.dev/AddressHeld has the cause.
       runbook_url: {{ $docs }}/alerts.md#mainstaypooladdresswithoutholder
   - alert: MainstayPoolAddressWithSeveralHolders
@@ -334,7 +334,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: Several nodes have the address {{ "{{ $labels.address }}" }} of AddressPool {{ "{{ $labels.pool }}" }}.
-      description: They cannot hear each other, so connections go to one or the other. Check IP protocol 112 between the nodes of the pool, in both directions.
+      description: They do not receive each other's VRRP advertisements, so connections go to one or the other. Check IP protocol 112 between the nodes of the pool, in both directions.
       runbook_url: {{ $docs }}/alerts.md#mainstaypooladdresswithseveralholders
 - name: mainstay-operator
   rules:
@@ -344,7 +344,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The replica {{ "{{ $labels.instance }}" }} has no session with any API server.
-      description: It goes on observing, but cannot write what it sees. If it is one of several, look at the way from its node to port 6443; if all are, at the API servers.
+      description: It keeps monitoring, but cannot update the status. If only this replica is affected, check the network path from its node to port 6443. If all are, check the API servers.
       runbook_url: {{ $docs }}/alerts.md#mainstayapiunreachable
   # The leader renews the time stamp each minute. A replica may have an old copy, so the newest counts.
   - alert: MainstayStatusStale
@@ -353,14 +353,14 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The status of the {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} is older than three minutes.
-      description: Its conditions may be wrong. No replica leads, or the API server refuses the writes. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the present state.
+      description: Its conditions may be wrong. The operator has no leader, or the API server refuses the writes. curl -s 127.0.0.1:{{ $port }} on a control-plane node shows the current state.
       runbook_url: {{ $docs }}/alerts.md#mainstaystatusstale
   - alert: MainstayResourceStalled
     expr: max by (kind, name, reason) (mainstay_condition{type="Stalled",status="True"}) == 1
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} waits for a change by a person ({{ "{{ $labels.reason }}" }}).
+      summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} needs manual intervention ({{ "{{ $labels.reason }}" }}).
       description: The operator cannot repair this by itself. The condition Stalled says what to change.
       runbook_url: {{ $docs }}/alerts.md#mainstayresourcestalled
   - alert: MainstayResourcePaused
@@ -377,16 +377,16 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The operator's replica {{ "{{ $labels.instance }}" }} gives no metrics.
-      description: The other replicas go on. Look at the pod on that node, and whether port {{ $port }} is open between the nodes.
+      summary: The operator's replica {{ "{{ $labels.instance }}" }} cannot be scraped.
+      description: The other replicas keep running. Check the pod on that node, and whether port {{ $port }} is open between the nodes.
       runbook_url: {{ $docs }}/alerts.md#mainstayreplicasilent
   - alert: MainstayReconcileErrors
     expr: sum by (controller) (increase(operator_sdk_controllers_execution_reconcile_failure_total[15m])) > 10
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: Reconciles of {{ "{{ $labels.controller }}" }} fail again and again.
-      description: The API server refuses requests, or the operator has a defect. The condition Ready and the log of the leading replica have the error.
+      summary: Reconciliations of {{ "{{ $labels.controller }}" }} fail repeatedly.
+      description: The API server refuses requests, or the operator has a defect. The condition Ready and the leader's log have the error.
       runbook_url: {{ $docs }}/alerts.md#mainstayreconcileerrors
   # Without this, rules over metrics that nobody collects would look like a healthy cluster.
   - alert: MainstayNotObserved

@@ -19,7 +19,7 @@ spec:
   install: {strategy: {name: RetryOnFailure, retryInterval: 1m}}
   upgrade: {strategy: {name: RetryOnFailure, retryInterval: 1m}}
   # Every commit is an upgrade, and by default Flux would wait for the pod of a node that is down. So wait for a
-  # majority. Only two pods are replaced at a time, so an image that does not start never gets one.
+  # majority. Only two pods are replaced at a time, so an image that does not start never reaches it.
   healthCheckExprs:
   - apiVersion: apps/v1
     kind: DaemonSet

@@ -43,7 +43,7 @@ spec:
           spec:
             properties:
               addresses:
-                description: "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all pools together give 192 addresses. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. An address that is taken out stays with its Service."
+                description: "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all pools together assign at most 192 addresses. Each entry is an address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. A Service keeps an address that is removed from this list."
                 items:
                   maxLength: 253
                   minLength: 1
@@ -53,7 +53,7 @@ spec:
                 type: array
               autoAssign:
                 default: true
-                description: Whether a Service that asks for no pool and no address may get one from this pool.
+                description: Whether this pool assigns addresses to Services that request no specific pool or address.
                 type: boolean
               controlPlaneEndpoint:
                 description: "Name of a ControlPlaneEndpoint. The pool then offers the free ports of its virtual IPs to Services with externalTrafficPolicy Cluster, and has no addresses of its own."
@@ -64,15 +64,15 @@ spec:
               failover:
                 default:
                   profile: Balanced
-                description: How fast another node takes an address.
+                description: Failover settings of the pool's addresses.
                 properties:
                   detectPartialFailures:
                     default: true
-                    description: "Whether a node leaves its addresses to the others while it receives no packet from them, although they are on the network."
+                    description: "Whether a node releases its addresses while it receives no packets from the other nodes, although they are on the network."
                     type: boolean
                   profile:
                     default: Balanced
-                    description: "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead node is replaced after three to four of them."
+                    description: "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. Failover takes three to four intervals."
                     enum:
                     - Balanced
                     - Fast
@@ -80,13 +80,13 @@ spec:
                     type: string
                 type: object
               interface:
-                description: Network interface that carries the addresses on every node. Without it each node uses the interface whose subnet holds the address.
+                description: Network interface that carries the addresses on every node. Defaults to the interface whose subnet contains the address.
                 maxLength: 15
                 minLength: 1
                 pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$"
                 type: string
               namespaces:
-                description: "Namespaces whose Services may get an address. Without it, all. A Service that has an address keeps it."
+                description: Namespaces whose Services may get an address. Defaults to all namespaces. A Service that has an address keeps it.
                 items:
                   maxLength: 63
                   minLength: 1
@@ -95,10 +95,10 @@ spec:
                 maxItems: 64
                 type: array
               nodeSelector:
-                description: "Nodes that may hold the addresses; workers too. Without it, all nodes. The pool chooses at most 8 of them. With controlPlaneEndpoint, the nodes of that endpoint count."
+                description: "Selects the nodes that may hold the addresses, including workers. Defaults to all nodes. The pool uses at most 8 of them. With controlPlaneEndpoint, that endpoint's nodes are used."
                 properties:
                   matchExpressions:
-                    description: Requirements that a node's labels must all meet. Only an AddressPool takes them.
+                    description: Requirements that a node's labels must all meet. Only an AddressPool supports them.
                     items:
                       properties:
                         key:
@@ -147,11 +147,11 @@ spec:
                 type: boolean
             type: object
             x-kubernetes-validations:
-            - message: "set either spec.addresses, for example [192.0.2.200-192.0.2.231], or spec.controlPlaneEndpoint. For both, make two pools."
+            - message: "set either spec.addresses, for example [192.0.2.200-192.0.2.231], or spec.controlPlaneEndpoint. For both, create two pools."
               rule: has(self.addresses) != has(self.controlPlaneEndpoint)
-            - message: a pool cannot change between spec.addresses and spec.controlPlaneEndpoint. Make another pool.
+            - message: a pool cannot change between spec.addresses and spec.controlPlaneEndpoint. Create another pool.
               rule: has(self.addresses) == has(oldSelf.addresses)
-            - message: "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it out."
+            - message: "interface lo reaches no other node. Specify the interface of the nodes' subnet, or omit the field."
               rule: '!has(self.interface) || self.interface != ''lo'''
           status:
             default:
@@ -167,18 +167,18 @@ spec:
                       minLength: 2
                       type: string
                     backups:
-                      description: Nodes that would take it over.
+                      description: Standby nodes that can take over the address.
                       items:
                         maxLength: 253
                         type: string
                       maxItems: 64
                       type: array
                     holder:
-                      description: Node that has it; missing if none or several do.
+                      description: Node that holds the address; absent if none or several do.
                       maxLength: 253
                       type: string
                     services:
-                      description: "Its first 32 Services, as namespace/name."
+                      description: "The first 32 Services that use the address, as namespace/name."
                       items:
                         maxLength: 127
                         type: string
@@ -194,7 +194,7 @@ spec:
                 - address
                 x-kubernetes-list-type: map
               conditions:
-                description: docs/services.md explains them.
+                description: Conditions of the pool. See docs/services.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -203,25 +203,25 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: "Why, and what to do, for people."
+                      description: "Human-readable explanation, and what to do."
                       maxLength: 2048
                       type: string
                     observedGeneration:
-                      description: Generation of the resource that it was computed for.
+                      description: Generation of the resource that the condition was computed for.
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: integer
                     reason:
-                      description: "Why, as one word for programs."
+                      description: Machine-readable reason for the status.
                       maxLength: 64
                       minLength: 1
                       type: string
                     status:
-                      description: "Whether it holds. Unknown: nobody could find out."
+                      description: "Status of the condition: True, False, or Unknown if it could not be determined."
                       pattern: ^(True|False|Unknown)$
                       type: string
                     type:
-                      description: "What the condition is about, for example Ready."
+                      description: "Type of the condition, for example Ready."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -238,7 +238,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               free:
-                description: Addresses that a new Service can get.
+                description: Number of addresses available to new Services.
                 maximum: 255.0
                 minimum: 0.0
                 type: integer
@@ -247,7 +247,7 @@ spec:
                 items:
                   properties:
                     address:
-                      description: Its InternalIP.
+                      description: InternalIP of the node.
                       maxLength: 45
                       type: string
                     name:
@@ -256,11 +256,11 @@ spec:
                       minLength: 1
                       type: string
                     problem:
-                      description: "Why it cannot, or why it can hold only IPv4 addresses."
+                      description: "Why the node cannot hold addresses, or can hold only IPv4 addresses."
                       maxLength: 512
                       type: string
                     ready:
-                      description: Whether it can hold addresses now.
+                      description: Whether the node can currently hold addresses.
                       type: boolean
                   required:
                   - name
@@ -271,7 +271,7 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: Generation of the resource that this status is about; -1 before the first reconcile.
+                description: Generation of the resource that this status describes; -1 before the first reconciliation.
                 maximum: 9.007199254740991E15
                 minimum: -1.0
                 type: integer
@@ -279,23 +279,23 @@ spec:
                 description: The observation that this status is based on.
                 properties:
                   time:
-                    description: Renewed each minute. Do not trust a status that is older than three minutes.
+                    description: "Time of the observation, updated every minute. Do not trust a status that is older than three minutes."
                     maxLength: 40
                     type: string
                 required:
                 - time
                 type: object
               readyNodes:
-                description: "Nodes that can hold addresses now, of the nodes selected."
+                description: "Number of nodes that can hold addresses, out of the selected nodes."
                 maxLength: 16
                 type: string
               statusPort:
-                description: Port on which the pool's agents report.
+                description: Status port of the pool's agents.
                 maximum: 65535.0
                 minimum: 1.0
                 type: integer
               used:
-                description: Addresses that a Service has.
+                description: Number of addresses assigned to Services.
                 maximum: 255.0
                 minimum: 0.0
                 type: integer
@@ -304,7 +304,7 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name is longer than 40 characters, and the names of the operands are made from it. Choose a shorter one."
+        - message: "metadata.name is longer than 40 characters, and the names of the managed objects are derived from it. Choose a shorter one."
           rule: self.metadata.name.size() <= 40
     served: true
     storage: true

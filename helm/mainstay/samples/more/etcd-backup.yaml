@@ -1,4 +1,4 @@
-# etcd.yaml with backups that reach back a week. It needs the chart's value backup.enabled=true.
+# etcd.yaml with backups with a week's retention. It needs the chart's value backup.enabled=true.
 # Applied over production.yaml, it turns the drain guard off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology

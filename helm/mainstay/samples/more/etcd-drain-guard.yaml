@@ -1,5 +1,5 @@
-# etcd.yaml with the drain guard: the drain of a control-plane node ends only when the node may be
-# switched off. It needs the chart's value maintenance.enabled=true.
+# etcd.yaml with the drain guard: the drain of a control-plane node completes only when the node can be
+# taken down. It needs the chart's value maintenance.enabled=true.
 # Applied over production.yaml, it turns backups off.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology

@@ -1,4 +1,4 @@
-# Two virtual IPs, each with the other node as its first: both nodes work, and either takes over the
+# Two virtual IPs, each with a different preferred node: both nodes are active, and either takes over the
 # other's address when it dies. Clients are divided between the two addresses, by DNS for example.
 apiVersion: mainstay.dev/v1alpha1
 kind: ControlPlaneEndpoint
@@ -13,6 +13,6 @@ spec:
   - address: 172.16.100.101
     preferredNode: cp-2
   failover:
-    # Each address goes back to its own node once that has been fit for 30 s. Without it, all of them
+    # Each address returns to its preferred node once that has been healthy for 30 s. Without it, all of them
     # stay where they were first taken, until that node dies.
     preempt: true

@@ -43,7 +43,7 @@
 
 <h2>Virtual IPs</h2>
 @if(view.addresses().isEmpty())
-<p>This replica knows no ControlPlaneEndpoint that is served.</p>
+<p>This replica has found no active ControlPlaneEndpoint.</p>
 @endif
 @for(var address : view.addresses())
 <p><strong>${address.address()}</strong> (${address.endpoint()}) <span class="${address.answer().mark().style()}">${address.answer().text()}</span></p>
@@ -75,7 +75,7 @@
 <h2>etcd</h2>
 @for(var etcd : view.etcd())
 <p><strong>${etcd.name()}</strong> <span class="${etcd.state().mark().style()}">${etcd.state().text()}</span>: ${etcd.summary()}</p>
-<p>More members that may fail now: <span class="${etcd.tolerance().mark().style()}">${etcd.tolerance().text()}</span></p>@if(etcd.backup() != null)
+<p>Fault tolerance (additional members that can fail): <span class="${etcd.tolerance().mark().style()}">${etcd.tolerance().text()}</span></p>@if(etcd.backup() != null)
 <p>Newest backup: ${etcd.backup()}</p>@endif@for(var line : etcd.drains())
 <p>Drain guard: ${line}</p>@endfor
 @if(etcd.spacePlan() != null)
@@ -93,7 +93,7 @@
 <p><strong>${row.address()}</strong> (${row.pool()}) <span class="${row.holders() == null ? "unknown" : row.good() ? "good" : "bad"}">${row.holderText()}</span>: ${String.join(", ", row.services())}</p>
 @endfor
 @endif
-<h2>Last moves</h2>
+<h2>Recent failovers and switchovers</h2>
 @if(view.moves().isEmpty())
 <p>No move and no outage since this replica started.</p>
 @else
@@ -105,7 +105,7 @@
 </ol>
 @endif
 
-<h2>Everything, as a terminal shows it</h2>
+<h2>Full status as text</h2>
 <pre>${view.text()}</pre>
 </body>
 </html>

@@ -41,8 +41,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ValidationRule(
     value = "self.metadata.name.size() <= 40",
     message =
-        "metadata.name is longer than 40 characters, and the names of the operands are made from it."
-            + " Choose a shorter one.")
+        "metadata.name is longer than 40 characters, and the names of the managed objects are"
+            + " derived from it. Choose a shorter one.")
 public class AddressPool extends CustomResource<AddressPoolSpec, AddressPoolStatus> {
   private static final long serialVersionUID = 1L;
 

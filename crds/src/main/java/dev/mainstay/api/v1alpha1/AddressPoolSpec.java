@@ -23,26 +23,26 @@ import org.jspecify.annotations.Nullable;
     value = "has(self.addresses) != has(self.controlPlaneEndpoint)",
     message =
         "set either spec.addresses, for example [192.0.2.200-192.0.2.231], or"
-            + " spec.controlPlaneEndpoint. For both, make two pools.")
+            + " spec.controlPlaneEndpoint. For both, create two pools.")
 @ValidationRule(
     value = "has(self.addresses) == has(oldSelf.addresses)",
     message =
-        "a pool cannot change between spec.addresses and spec.controlPlaneEndpoint. Make another"
-            + " pool.")
+        "a pool cannot change between spec.addresses and spec.controlPlaneEndpoint. Create"
+            + " another pool.")
 @ValidationRule(
     value = "!has(self.interface) || self.interface != 'lo'",
     message =
-        "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it"
-            + " out.")
+        "interface lo reaches no other node. Specify the interface of the nodes' subnet, or"
+            + " omit the field.")
 @SchemaCustomizer(value = AllowExpressions.class, input = "nodeSelector")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AddressPoolSpec(
     @Size(min = 1, max = 64)
         @JsonPropertyDescription(
-            "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all pools"
-                + " together give 192 addresses. Each entry is an"
-                + " address, a range like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123."
-                + " An address that is taken out stays with its Service.")
+            "Free IPv4 or IPv6 addresses of the nodes' subnets. Ranges may have any size; all"
+                + " pools together assign at most 192 addresses. Each entry is an address, a range"
+                + " like 192.0.2.200-192.0.2.231, or a prefix like 2001:db8::200/123. A Service"
+                + " keeps an address that is removed from this list.")
         List<@Size(min = 1, max = 253) String> addresses,
     @Size(min = 1, max = 40)
         @Pattern("^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$")
@@ -54,26 +54,27 @@ public record AddressPoolSpec(
         @Size(min = 1, max = 15)
         @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$")
         @JsonPropertyDescription(
-            "Network interface that carries the addresses on every node. Without it each node uses"
-                + " the interface whose subnet holds the address.")
+            "Network interface that carries the addresses on every node. Defaults to the"
+                + " interface whose subnet contains the address.")
         @Nullable String iface,
     @JsonPropertyDescription(
-            "Nodes that may hold the addresses; workers too. Without it, all nodes. The pool"
-                + " chooses at most 8 of them. With"
-                + " controlPlaneEndpoint, the nodes of that endpoint count.")
+            "Selects the nodes that may hold the addresses, including workers. Defaults to"
+                + " all nodes. The pool uses at most 8 of them. With controlPlaneEndpoint, that"
+                + " endpoint's nodes are used.")
         @Nullable NodeSelector nodeSelector,
     @Size(max = 64)
         @JsonPropertyDescription(
-            "Namespaces whose Services may get an address. Without it, all. A Service that has an"
-                + " address keeps it.")
+            "Namespaces whose Services may get an address. Defaults to all namespaces. A"
+                + " Service that has an address keeps it.")
         List<@Size(min = 1, max = 63) @Pattern("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$") String>
             namespaces,
     @Default("true")
         @JsonPropertyDescription(
-            "Whether a Service that asks for no pool and no address may get one from this pool.")
+            "Whether this pool assigns addresses to Services that request no specific pool or"
+                + " address.")
         Boolean autoAssign,
     @Default("{\"profile\": \"Balanced\"}")
-        @JsonPropertyDescription("How fast another node takes an address.")
+        @JsonPropertyDescription("Failover settings of the pool's addresses.")
         Failover failover,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         @JsonPropertyDescription(
@@ -113,12 +114,13 @@ public record AddressPoolSpec(
   public record Failover(
       @Default("Balanced")
           @JsonPropertyDescription(
-              "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s. A dead"
-                  + " node is replaced after three to four of them.")
+              "Interval of the VRRP advertisements: Fast 50 ms, Balanced 100 ms, Relaxed 1 s."
+                  + " Failover takes three to four intervals.")
           Profile profile,
       @Default("true")
           @JsonPropertyDescription(
-              "Whether a node leaves its addresses to the others while it receives no packet from them, although they are on the network.")
+              "Whether a node releases its addresses while it receives no packets from the"
+                  + " other nodes, although they are on the network.")
           @Nullable Boolean detectPartialFailures) {
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;

@@ -18,23 +18,24 @@ public record AddressPoolStatus(
     @Min(-1)
         @Max(9007199254740991L)
         @JsonPropertyDescription(
-            "Generation of the resource that this status is about; -1 before the first"
-                + " reconcile.")
+            "Generation of the resource that this status describes; -1 before the first"
+                + " reconciliation.")
         @Nullable Long observedGeneration,
-    @Min(0) @Max(255) @JsonPropertyDescription("Addresses that a Service has.")
+    @Min(0) @Max(255) @JsonPropertyDescription("Number of addresses assigned to Services.")
         @Nullable Integer used,
-    @Min(0) @Max(255) @JsonPropertyDescription("Addresses that a new Service can get.")
+    @Min(0) @Max(255) @JsonPropertyDescription("Number of addresses available to new Services.")
         @Nullable Integer free,
     @Size(max = 16)
-        @JsonPropertyDescription("Nodes that can hold addresses now, of the nodes selected.")
+        @JsonPropertyDescription(
+            "Number of nodes that can hold addresses, out of the selected nodes.")
         @Nullable String readyNodes,
-    @Min(1) @Max(65535) @JsonPropertyDescription("Port on which the pool's agents report.")
+    @Min(1) @Max(65535) @JsonPropertyDescription("Status port of the pool's agents.")
         @Nullable Integer statusPort,
     @Size(max = 255) @JsonPropertyDescription("The addresses in use.")
         @Nullable List<AddressStatus> addresses,
     @Size(max = 64) @JsonPropertyDescription("The nodes that run the pool's agent.")
         @Nullable List<SpeakerStatus> nodes,
-    @Size(max = 16) @JsonPropertyDescription("docs/services.md explains them.")
+    @Size(max = 16) @JsonPropertyDescription("Conditions of the pool. See docs/services.md.")
         @Nullable List<Condition> conditions,
     @JsonPropertyDescription("The observation that this status is based on.")
         @Nullable Probe probe) {
@@ -49,20 +50,22 @@ public record AddressPoolStatus(
       @Required @Size(min = 2, max = 45) @JsonPropertyDescription("The address.") String address,
       @Required
           @Size(max = 32)
-          @JsonPropertyDescription("Its first 32 Services, as namespace/name.")
+          @JsonPropertyDescription("The first 32 Services that use the address, as namespace/name.")
           List<@Size(max = 127) String> services,
-      @Size(max = 253) @JsonPropertyDescription("Node that has it; missing if none or several do.")
+      @Size(max = 253)
+          @JsonPropertyDescription("Node that holds the address; absent if none or several do.")
           @Nullable String holder,
-      @Size(max = 64) @JsonPropertyDescription("Nodes that would take it over.")
+      @Size(max = 64) @JsonPropertyDescription("Standby nodes that can take over the address.")
           @Nullable List<@Size(max = 253) String> backups) {}
 
   /** One node of the pool. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SpeakerStatus(
       @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the Node.") String name,
-      @Size(max = 45) @JsonPropertyDescription("Its InternalIP.") @Nullable String address,
-      @JsonPropertyDescription("Whether it can hold addresses now.") boolean ready,
+      @Size(max = 45) @JsonPropertyDescription("InternalIP of the node.") @Nullable String address,
+      @JsonPropertyDescription("Whether the node can currently hold addresses.") boolean ready,
       @Size(max = 512)
-          @JsonPropertyDescription("Why it cannot, or why it can hold only IPv4 addresses.")
+          @JsonPropertyDescription(
+              "Why the node cannot hold addresses, or can hold only IPv4 addresses.")
           @Nullable String problem) {}
 }

@@ -14,20 +14,26 @@ public record BackupSpec(
     @Default("15")
         @Min(5)
         @Max(1440)
-        @JsonPropertyDescription("Minutes from one backup to the next: the most that is lost.")
+        @JsonPropertyDescription(
+            "Minutes between backups. A restore usually loses at most one interval of writes,"
+                + " but can lose more: backups can fail, stop without a quorum, and are at least an"
+                + " hour apart while a voter is missing. See docs/backup-design.md.")
         int intervalMinutes,
     @Default("8")
         @Min(2)
         @Max(100)
-        @JsonPropertyDescription("Backups that stay on each control-plane node.")
+        @JsonPropertyDescription("Number of recent backups to retain on each control-plane node.")
         int keep,
-    @JsonPropertyDescription("An encrypted copy outside the cluster. Without it, there is none.")
+    @JsonPropertyDescription(
+            "Uploads an encrypted copy of the backups to a store outside the cluster. Disabled if"
+                + " unset.")
         @Nullable Offsite offsite,
     @Min(1)
         @Max(31)
         @JsonPropertyDescription(
-            "Days for which each node also keeps older backups, in growing steps, while its disk has"
-                + " room. Without it, only the newest backups stay.")
+            "Retention of older backups on each node, in days. They are kept at increasing"
+                + " intervals, as disk space allows. If unset, only the newest backups are"
+                + " retained.")
         @Nullable Integer keepDays) {
 
   public BackupSpec {
@@ -44,8 +50,8 @@ public record BackupSpec(
   public record Offsite(
       @Required
           @JsonPropertyDescription(
-              "Secret in the operator's namespace with the store and the public keys. The chart's"
-                  + " value backup.secrets must name it.")
+              "Secret in the operator's namespace with the store's settings and the public"
+                  + " keys. The chart's value backup.secrets must list it.")
           EtcdTopologySpec.SecretRef secretRef) {
     public Offsite {
       secretRef = secretRef == null ? new EtcdTopologySpec.SecretRef("") : secretRef;

@@ -15,13 +15,14 @@ public record BackupStatus(
     @Required
         @Size(max = 600)
         @JsonPropertyDescription(
-            "Folder on each control-plane node, with the backups and the script restore.")
+            "Directory on each control-plane node that contains the backups and the restore"
+                + " script.")
         String folder,
     @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Minutes between two backups.")
         int intervalMinutes,
-    @JsonPropertyDescription("The newest proven backup.") @Nullable Backup last,
+    @JsonPropertyDescription("The newest verified backup.") @Nullable Backup last,
     @JsonPropertyDescription("The newest backup in the off-site store.") @Nullable Upload offsite,
-    @Required @Size(max = 64) @JsonPropertyDescription("What each control-plane node has.")
+    @Required @Size(max = 64) @JsonPropertyDescription("Backup status of each control-plane node.")
         List<NodeBackups> nodes,
     @Size(max = 253) @JsonPropertyDescription("Node on which a backup is being taken.")
         @Nullable String runningOn,
@@ -33,8 +34,8 @@ public record BackupStatus(
         @Nullable Comparison comparison,
     @Size(max = 253)
         @JsonPropertyDescription(
-            "The last value of the annotation mainstay.dev/backup whose"
-                + " backup has ended, well or not.")
+            "The last value of the annotation mainstay.dev/backup whose backup has completed"
+                + " or failed.")
         @Nullable String request,
     @Size(max = 40) @JsonPropertyDescription("When the oldest backup on any node was taken.")
         @Nullable String oldestTime,
@@ -76,34 +77,50 @@ public record BackupStatus(
   /** A backup that was restored and compared with the live cluster. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Backup(
-      @Required @Size(max = 300) @JsonPropertyDescription("Name of its files, without the ending.")
+      @Required
+          @Size(max = 300)
+          @JsonPropertyDescription("Name of the backup's files, without the extension.")
           String name,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it was taken.") String time,
-      @Required @Size(max = 253) @JsonPropertyDescription("Node that has the files.") String node,
-      @Required @Size(max = 253) @JsonPropertyDescription("Member that has sent the snapshot.")
+      @Required @Size(max = 40) @JsonPropertyDescription("When the backup was taken.") String time,
+      @Required @Size(max = 253) @JsonPropertyDescription("Node that stores the files.")
+          String node,
+      @Required
+          @Size(max = 253)
+          @JsonPropertyDescription("Member that the snapshot was taken from.")
           String member,
-      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Revision of etcd in it.")
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("etcd revision of the snapshot.")
           long revision,
-      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Keys in it.") long keys,
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Number of keys in the snapshot.")
+          long keys,
       @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Size of the snapshot.")
           long bytes,
       @Required @Size(max = 64) @JsonPropertyDescription("SHA-256 of the snapshot.") String sha256,
-      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Time to save it.")
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Time taken to save the snapshot.")
           long saveMillis,
       @Required
           @Min(0)
           @Max(9007199254740991L)
-          @JsonPropertyDescription("Measured time from the file to the first linearizable read.")
+          @JsonPropertyDescription(
+              "Duration of the test restore, up to the first linearizable read.")
           long restoreMillis,
       @Required
           @Min(0)
           @Max(9007199254740991L)
-          @JsonPropertyDescription("Time to compare it with the live cluster.")
+          @JsonPropertyDescription("Time taken to verify the backup against the live cluster.")
           long proveMillis,
       @Required
           @Min(0)
           @Max(9007199254740991L)
-          @JsonPropertyDescription("Keys whose values were compared.")
+          @JsonPropertyDescription("Number of keys whose values were compared.")
           long keysCompared) {}
 
   /** A backup that was stored off-site and read back. */
@@ -111,34 +128,42 @@ public record BackupStatus(
   public record Upload(
       @Required @Size(max = 300) @JsonPropertyDescription("Name of the backup.") String name,
       @Required @Size(max = 40) @JsonPropertyDescription("When the backup was taken.") String time,
-      @Required @Size(max = 253) @JsonPropertyDescription("Secret that names the store.")
+      @Required @Size(max = 253) @JsonPropertyDescription("Secret that configures the store.")
           String secret,
       @Required
           @Min(0)
           @Max(9007199254740991L)
-          @JsonPropertyDescription("Time to send it and read it back.")
+          @JsonPropertyDescription("Time taken to upload the backup and read it back.")
           long uploadMillis) {}
 
   /** The backups on one node. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record NodeBackups(
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String name,
-      @Required @Size(max = 40) @JsonPropertyDescription("When a pod last looked after its folder.")
+      @Required
+          @Size(max = 40)
+          @JsonPropertyDescription("When a pod last checked the node's backup directory.")
           String checkedTime,
-      @Size(max = 40) @JsonPropertyDescription("When a backup was last tried there.")
+      @Size(max = 40) @JsonPropertyDescription("When a backup was last attempted on the node.")
           @Nullable String attemptTime,
-      @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Proven backups on it.") int count,
-      @JsonPropertyDescription("The newest of them.") @Nullable Backup newest,
-      @Size(max = 1024) @JsonPropertyDescription("A failed pod, shortened history or key change.")
+      @Required
+          @Min(0)
+          @Max(1000000)
+          @JsonPropertyDescription("Number of verified backups on the node.")
+          int count,
+      @JsonPropertyDescription("The newest verified backup on the node.") @Nullable Backup newest,
+      @Size(max = 1024)
+          @JsonPropertyDescription(
+              "Problem on the node: a failed pod, a shortened backup history or changed keys.")
           @Nullable String problem,
-      @Size(max = 40) @JsonPropertyDescription("When its oldest backup was taken.")
+      @Size(max = 40) @JsonPropertyDescription("When the node's oldest backup was taken.")
           @Nullable String oldestTime,
       @Size(max = 64)
-          @JsonPropertyDescription("Checksum of the tools that last restored a backup there.")
+          @JsonPropertyDescription("Checksum of the tools that last restored a backup on the node.")
           @Nullable String provenTools,
       @Size(max = 1024)
           @JsonPropertyDescription(
-              "Image of its member that was found to lack the tools for a restore.")
+              "Image of the node's etcd member, if it lacks the tools for a restore.")
           @Nullable String unusableImage) {
 
     /** Without the oldest backup and the tools. */
@@ -156,17 +181,20 @@ public record BackupStatus(
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failure(
-      @Required @Size(max = 40) @JsonPropertyDescription("When its pod was created.") String time,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the failed pod was created.")
+          String time,
       @Required @Size(max = 64) @JsonPropertyDescription("Reason of the condition.") String reason,
       @Required @Size(max = 1024) @JsonPropertyDescription("The cause, and what to do.")
           String message,
-      @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Failures in a row.") int count) {}
+      @Required @Min(0) @Max(1000000) @JsonPropertyDescription("Number of consecutive failures.")
+          int count) {}
 
   /** Compares the hashes of two backups in a row, if they come from different members. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Comparison(
       @JsonPropertyDescription("Hash of the last backup.") @Nullable Hash hash,
-      @Size(max = 40) @JsonPropertyDescription("When a backup was last taken only to compare it.")
+      @Size(max = 40)
+          @JsonPropertyDescription("When a backup was last taken only for a comparison.")
           @Nullable String time,
       @Size(max = 2) @JsonPropertyDescription("Two members whose data differ; absent if none do.")
           @Nullable List<@Size(max = 253) String> differing,
@@ -176,11 +204,16 @@ public record BackupStatus(
   /** etcd's hash of all keys up to a revision. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Hash(
-      @Required @Size(max = 253) @JsonPropertyDescription("Member that has sent the snapshot.")
+      @Required
+          @Size(max = 253)
+          @JsonPropertyDescription("Member that the snapshot was taken from.")
           String member,
-      @Required @Size(max = 32) @JsonPropertyDescription("Version of etcd that made the hash.")
+      @Required @Size(max = 32) @JsonPropertyDescription("Version of etcd that computed the hash.")
           String etcdVersion,
-      @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Newest revision in it.")
+      @Required
+          @Min(0)
+          @Max(9007199254740991L)
+          @JsonPropertyDescription("Newest revision that the hash covers.")
           long revision,
       @Required
           @Min(0)

@@ -16,19 +16,24 @@ import io.fabric8.generator.annotation.Size;
 public record Condition(
     @Required
         @Size(min = 1, max = 64)
-        @JsonPropertyDescription("What the condition is about, for example Ready.")
+        @JsonPropertyDescription("Type of the condition, for example Ready.")
         String type,
     @Required
         @Pattern("^(True|False|Unknown)$")
-        @JsonPropertyDescription("Whether it holds. Unknown: nobody could find out.")
+        @JsonPropertyDescription(
+            "Status of the condition: True, False, or Unknown if it could not be determined.")
         String status,
-    @Required @Size(min = 1, max = 64) @JsonPropertyDescription("Why, as one word for programs.")
+    @Required
+        @Size(min = 1, max = 64)
+        @JsonPropertyDescription("Machine-readable reason for the status.")
         String reason,
-    @Required @Size(max = 2048) @JsonPropertyDescription("Why, and what to do, for people.")
+    @Required
+        @Size(max = 2048)
+        @JsonPropertyDescription("Human-readable explanation, and what to do.")
         String message,
     @Min(0)
         @Max(9007199254740991L)
-        @JsonPropertyDescription("Generation of the resource that it was computed for.")
+        @JsonPropertyDescription("Generation of the resource that the condition was computed for.")
         long observedGeneration,
     @Required @Size(min = 1, max = 40) @JsonPropertyDescription("When status last changed.")
         String lastTransitionTime) {}

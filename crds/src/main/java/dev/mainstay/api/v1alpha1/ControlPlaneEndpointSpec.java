@@ -27,27 +27,28 @@ import org.jspecify.annotations.Nullable;
     value = "self.port < 30000 || self.port > 60999",
     fieldPath = ".port",
     message =
-        "spec.port lies in 30000-60999, used by node ports and outgoing connections."
+        "spec.port is in the range 30000-60999, used by node ports and outgoing connections."
             + " Set a port outside it, for example 8443.")
 @ValidationRule(
     value = "self.port >= 1024",
     fieldPath = ".port",
     message =
-        "spec.port lies below 1024, and HAProxy runs without the right to open such a port."
-            + " Set a higher one, for example 8443.")
+        "spec.port is below 1024, and HAProxy runs without the permission to bind such a"
+            + " port. Set a higher one, for example 8443.")
 @ValidationRule(
     value = "self.port < 9430 || self.port > 9519",
     fieldPath = ".port",
     message =
-        "spec.port lies in 9430-9519, which Mainstay itself uses (docs/ports.md)."
-            + " Set a port outside it, for example 8443.")
+        "spec.port is in the range 9430-9519, which Mainstay itself uses (docs/ports.md). Set"
+            + " a port outside it, for example 8443.")
 @SchemaCustomizer(value = ListMap.class, input = "virtualIPs=address")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ControlPlaneEndpointSpec(
     @Required
         @Size(min = 1, max = 8)
         @JsonProperty("virtualIPs")
-        @JsonPropertyDescription("Virtual IPs that the control-plane nodes own between them.")
+        @JsonPropertyDescription(
+            "Virtual IPs (VIPs) that fail over between the control-plane nodes.")
         List<VirtualIP> virtualIPs,
     @Default("6443")
         @Min(1)
@@ -59,49 +60,52 @@ public record ControlPlaneEndpointSpec(
         int port,
     @Default("HAProxyKeepalived")
         @JsonPropertyDescription(
-            "What moves the virtual IPs between the nodes. HAProxyKeepalived: keepalived, within a"
-                + " fraction of a second and without the API. KubeVip: kube-vip by a Lease, which"
-                + " takes many seconds and needs etcd's quorum, or by BGP. HAProxy balances with all"
-                + " of them. Can be changed while the addresses are in use, but not from or to BGP.")
+            "Provider that moves the virtual IPs between the nodes. HAProxyKeepalived:"
+                + " keepalived, within a fraction of a second and without the API. KubeVip:"
+                + " kube-vip by a Lease, which takes many seconds and needs etcd's quorum, or by"
+                + " BGP. HAProxy is the load balancer in every case. Can be changed while the"
+                + " addresses are in use, but not from or to BGP.")
         Provider provider,
     @JsonPropertyDescription(
-            "Nodes that may hold the virtual IPs and run an API server. Without it, all nodes with"
-                + " the label node-role.kubernetes.io/control-plane, whatever its value. While an"
-                + " address is served, an edit that drops a node or adds a worker is held back.")
+            "Nodes that may hold the virtual IPs and run an API server. Defaults to all nodes"
+                + " with the label node-role.kubernetes.io/control-plane, whatever its value. While"
+                + " an address is served, a change that removes a node or adds a worker is not"
+                + " applied.")
         @Nullable NodeSelector nodeSelector,
     @Default("{\"profile\": \"Balanced\"}")
-        @JsonPropertyDescription("When and how fast another node takes a virtual IP.")
+        @JsonPropertyDescription("Failover settings of the virtual IPs.")
         Failover failover,
     @Default("{\"path\": \"/readyz\"}")
-        @JsonPropertyDescription("How HAProxy finds out which API servers may serve.")
+        @JsonPropertyDescription("HAProxy's health check of the API servers.")
         HealthCheck healthCheck,
     @Default("{\"algorithm\": \"LeastConnections\"}")
-        @JsonPropertyDescription("How HAProxy spreads connections over the API servers.")
+        @JsonPropertyDescription("How HAProxy balances connections across the API servers.")
         LoadBalancer loadBalancer,
     @Default("{\"virtualRouterId\": 51}")
-        @JsonPropertyDescription("What only the provider HAProxyKeepalived knows.")
+        @JsonPropertyDescription("Settings for the HAProxyKeepalived provider.")
         HAProxyKeepalived haproxyKeepalived,
     @Default("{\"lease\": {\"durationSeconds\": 15}}")
-        @JsonPropertyDescription("What only the provider KubeVip knows.")
+        @JsonPropertyDescription("Settings for the KubeVip provider.")
         KubeVip kubeVip,
     @Default("Orphan")
         @JsonPropertyDescription(
-            "What deleting this resource does to the virtual IPs. Orphan: they go on working, and a"
-                + " resource created again takes them over. Delete: the data plane is removed and"
-                + " the addresses with it.")
+            "What deleting this resource does to the virtual IPs. Orphan: they keep working,"
+                + " and a recreated resource adopts them. Delete: the data plane and the addresses"
+                + " are removed.")
         DeletionPolicy deletionPolicy,
     @Default("false")
         @JsonPropertyDescription(
-            "Nothing but the status is written while true. What runs goes on running, and the"
-                + " virtual IPs go on moving. A deletion waits.")
+            "Pauses reconciliation: the operator updates only the status. The data plane"
+                + " keeps running, and the virtual IPs still fail over. A deletion waits until the"
+                + " pause ends.")
         boolean paused,
     // No default: an API server with the CRD of an older release refuses an apply with this field.
     @JsonPropertyDescription(
-            "Where the Service default/kubernetes sends pods. APIServers, also without this field:"
-                + " to the API servers directly. VirtualIP: to the first virtual IP of the"
-                + " Service's address family, so that pods get the failover, too. That needs the chart value kubernetesService.enabled, and"
-                + " --endpoint-reconciler-type=none on every API server. Only the oldest resource"
-                + " with VirtualIP is served.")
+            "Where the Service default/kubernetes routes the traffic of pods. APIServers (the"
+                + " default): to the API servers directly. VirtualIP: to the first virtual IP of"
+                + " the Service's address family, so that pods get the failover, too. That needs"
+                + " the chart value kubernetesService.enabled, and --endpoint-reconciler-type=none"
+                + " on every API server. Only the oldest resource with VirtualIP takes effect.")
         @Nullable KubernetesService kubernetesService) {
 
   public ControlPlaneEndpointSpec {
@@ -194,20 +198,20 @@ public record ControlPlaneEndpointSpec(
   public record Failover(
       @Default("Balanced")
           @JsonPropertyDescription(
-              "Interval of the VRRP advertisements, from which all other times follow: Fast 50 ms,"
-                  + " Balanced 100 ms, Relaxed 1 s. A dead node is replaced after three to four of"
-                  + " them. Fast wants a network and nodes that never stall for 100 ms.")
+              "Interval of the VRRP advertisements, from which all other timings are derived:"
+                  + " Fast 50 ms, Balanced 100 ms, Relaxed 1 s. Failover takes three to four"
+                  + " intervals. Fast requires a network and nodes that never stall for 100 ms.")
           Profile profile,
       @Default("false")
           @JsonPropertyDescription(
-              "Whether a node with a higher priority takes a virtual IP back once it has been fit"
-                  + " for 30 s. Every move resets the connections, so the default is false.")
+              "Whether a node with a higher priority takes a virtual IP back once it has been"
+                  + " healthy for 30 s. Every move resets the connections, so the default is false.")
           boolean preempt,
       @Default("true")
           @JsonPropertyDescription(
-              "Whether a node that still runs but cannot serve clients, for example behind a firewall,"
-                  + " leaves the virtual IPs to the others. Needs three nodes and the provider"
-                  + " HAProxyKeepalived: docs/partial-failures.md.")
+              "Whether a node that still runs but cannot serve clients, for example behind a"
+                  + " firewall, releases the virtual IPs to the other nodes. Needs three nodes and"
+                  + " the provider HAProxyKeepalived: docs/partial-failures.md.")
           @Nullable Boolean detectPartialFailures) {
     static final Failover DEFAULT = new Failover(Profile.Balanced, false);
 

@@ -18,8 +18,8 @@ public record ControlPlaneEndpointStatus(
     @Min(-1)
         @Max(9007199254740991L)
         @JsonPropertyDescription(
-            "Generation of the resource that this status is about; -1 before the first"
-                + " reconcile.")
+            "Generation of the resource that this status describes; -1 before the first"
+                + " reconciliation.")
         @Nullable Long observedGeneration,
     @Size(max = 64) @JsonPropertyDescription("URL that clients use: first virtual IP and port.")
         @Nullable String endpoint,
@@ -27,23 +27,26 @@ public record ControlPlaneEndpointStatus(
         @JsonPropertyDescription(
             "Node that holds the first virtual IP; with BGP, how many nodes announce it.")
         @Nullable String holder,
-    @Size(max = 16) @JsonPropertyDescription("Nodes that can take over now, of the nodes selected.")
+    @Size(max = 16)
+        @JsonPropertyDescription("Number of nodes that can take over, out of the selected nodes.")
         @Nullable String readyNodes,
-    @Size(max = 16) @JsonPropertyDescription("API servers that answer, of those configured.")
+    @Size(max = 16)
+        @JsonPropertyDescription("Number of healthy API servers, out of those configured.")
         @Nullable String backends,
     @Size(max = 8)
         @JsonProperty("virtualIPs")
-        @JsonPropertyDescription("Who holds each address, and who could.")
+        @JsonPropertyDescription("Holder and candidate nodes of each virtual IP.")
         @Nullable List<VirtualIPStatus> virtualIPs,
     @Size(max = 64) @JsonPropertyDescription("The selected nodes.")
         @Nullable List<NodeStatus> nodes,
     @JsonPropertyDescription(
             "Ports that the data plane uses on every node, besides the one for clients.")
         @Nullable Ports ports,
-    @JsonPropertyDescription("Moves of the addresses, planned or not.")
+    @JsonPropertyDescription("History of failovers and switchovers.")
         @Nullable FailoverStatus failover,
-    @JsonPropertyDescription("Planned moves.") @Nullable SwitchoverStatus switchover,
-    @Size(max = 16) @JsonPropertyDescription("docs/conditions.md explains them.")
+    @JsonPropertyDescription("Status of switchovers (planned moves).")
+        @Nullable SwitchoverStatus switchover,
+    @Size(max = 16) @JsonPropertyDescription("Conditions of the endpoint. See docs/conditions.md.")
         @Nullable List<Condition> conditions,
     @JsonPropertyDescription("The observation that this status is based on.")
         @Nullable Probe probe) {
@@ -98,7 +101,8 @@ public record ControlPlaneEndpointStatus(
       @Required
           @Size(max = 40)
           @JsonPropertyDescription(
-              "Renewed each minute. Do not trust a status that is older than three minutes.")
+              "Time of the observation, updated every minute. Do not trust a status that is"
+                  + " older than three minutes.")
           String time) {}
 
   /** Which node holds one address, and which sources confirm it. */
@@ -108,18 +112,20 @@ public record ControlPlaneEndpointStatus(
       @Required @Size(min = 2, max = 45) @JsonPropertyDescription("The virtual IP.") String address,
       @Size(max = 15)
           @JsonProperty("interface")
-          @JsonPropertyDescription("Network interface that carries it.")
+          @JsonPropertyDescription("Network interface that carries the address.")
           @Nullable String iface,
-      @Size(max = 253) @JsonPropertyDescription("Node that has it.") @Nullable String holder,
+      @Size(max = 253) @JsonPropertyDescription("Node that holds the address.")
+          @Nullable String holder,
       @Size(max = 40) @JsonPropertyDescription("When this holder was first seen.")
           @Nullable String since,
       @Size(max = 3)
           @JsonPropertyDescription(
-              "Sides that name this holder: agent (keepalived's own state), kernel (address"
-                  + " present), network (answer through the address).")
+              "Sources that confirm this holder: agent (keepalived's own state), kernel"
+                  + " (address present), network (response through the address).")
           @Nullable List<@Size(max = 16) String> observedBy,
-      @Min(1) @Max(255) @JsonPropertyDescription("Its VRRP router id.") @Nullable Integer routerId,
-      @Size(max = 64) @JsonPropertyDescription("Nodes that may hold it.")
+      @Min(1) @Max(255) @JsonPropertyDescription("VRRP router ID of the address.")
+          @Nullable Integer routerId,
+      @Size(max = 64) @JsonPropertyDescription("Nodes that may hold the address.")
           @Nullable List<Candidate> candidates,
       @Size(max = 64)
           @JsonPropertyDescription(
@@ -130,41 +136,53 @@ public record ControlPlaneEndpointStatus(
   public record Ports(
       @Min(1)
           @Max(65535)
-          @JsonPropertyDescription("Answers /whoami through the virtual IP: who holds it.")
+          @JsonPropertyDescription(
+              "Port of the HTTP endpoint /whoami on the virtual IP, which returns the holder.")
           int answer,
       @Min(1)
           @Max(65535)
-          @JsonPropertyDescription("Answers /status, /healthz and /metrics of a node.")
+          @JsonPropertyDescription(
+              "Port of each node's HTTP endpoints /status, /healthz and /metrics.")
           int status) {}
 
   /** A node that may hold the address. Its VRRP priority never changes. */
   public record Candidate(
       @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the node.") String node,
-      @Min(1) @Max(254) @JsonPropertyDescription("Its VRRP priority; the highest takes over first.")
+      @Min(1)
+          @Max(254)
+          @JsonPropertyDescription("VRRP priority of the node; the highest takes over first.")
           int priority) {}
 
   /** One node that the selector selects. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record NodeStatus(
       @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Name of the node.") String name,
-      @Size(max = 45) @JsonPropertyDescription("Its InternalIP.") @Nullable String address,
-      @JsonPropertyDescription("Holder if it has any virtual IP, else its state for the first one.")
+      @Size(max = 45) @JsonPropertyDescription("InternalIP of the node.") @Nullable String address,
+      @JsonPropertyDescription(
+              "Holder if the node holds any virtual IP, otherwise its state for the first one."
+                  + " Backup means standby.")
           @Nullable Role role,
-      @Size(max = 16) @JsonPropertyDescription("HAProxy processes that serve on this node, of two.")
+      @Size(max = 16)
+          @JsonPropertyDescription("Number of healthy HAProxy processes on the node, out of two.")
           @Nullable String loadBalancer,
-      @Min(0) @Max(64) @JsonPropertyDescription("API servers that its HAProxy reaches.")
+      @Min(0)
+          @Max(64)
+          @JsonPropertyDescription("Number of API servers that the node's HAProxy can reach.")
           @Nullable Integer readyBackends,
       @Size(max = 64) @JsonPropertyDescription("Hash of the keepalived configuration in use.")
           @Nullable String configHash,
       @Size(max = 40)
-          @JsonPropertyDescription("Only while the node gives no status: when it last did.")
+          @JsonPropertyDescription(
+              "When the node last reported its status. Set only while it is not reporting.")
           @Nullable String lastSeen,
       @Size(max = 40)
-          @JsonPropertyDescription("When the certificate expires that its API server showed last.")
+          @JsonPropertyDescription(
+              "Expiry time of the certificate that the node's API server last presented.")
           @Nullable String certNotAfter,
       @Size(max = 256)
           @JsonPropertyDescription(
-              "Only while the node runs, but cannot serve clients: the evidence.")
+              "Evidence of a partial failure. Set only while the node is running but cannot"
+                  + " serve clients.")
           @Nullable String partialFailure) {
     /** A node without a partial failure. */
     public NodeStatus(
@@ -220,7 +238,7 @@ public record ControlPlaneEndpointStatus(
           @Nullable List<Failover> history,
       @Size(max = 40)
           @JsonPropertyDescription(
-              "When the first roll-out was complete. Moves before that are not counted.")
+              "When the first rollout completed. Moves before that are not counted.")
           @Nullable String since) {}
 
   /** One move of an address. {@code outageMillis} is null if no independent replica measured it. */
@@ -233,7 +251,8 @@ public record ControlPlaneEndpointStatus(
       @Required
           @Size(max = 40)
           @JsonPropertyDescription(
-              "Start of the first failed attempt, or of the first answer of the new holder.")
+              "Start of the first failed probe, or of the first probe that the new holder"
+                  + " answered.")
           String at,
       @Min(0)
           @Max(86_400_000)
@@ -241,21 +260,22 @@ public record ControlPlaneEndpointStatus(
               "Milliseconds in which new connections to the virtual IP failed,"
                   + " as seen by a replica on neither node.")
           @Nullable Integer outageMillis,
-      @Size(max = 16) @JsonPropertyDescription("outageMillis with its unit, for the table.")
+      @Size(max = 16)
+          @JsonPropertyDescription("outageMillis with its unit, for the output of kubectl get.")
           @Nullable String outage,
       @Required @JsonPropertyDescription("A failover is unplanned, a switchover is planned.")
           Kind kind,
       @Required
           @Size(max = 64)
-          @JsonPropertyDescription("Why it moved: docs/conditions.md#causes-of-a-move.")
+          @JsonPropertyDescription("Cause of the move. See docs/conditions.md#causes-of-a-move.")
           String cause,
       @Size(max = 16) @JsonPropertyDescription("Nodes whose replicas saw the move.")
           @Nullable List<@Size(max = 253) String> observers,
       @Min(0)
           @Max(Failover.MOST_WOKEN_CLIENTS)
           @JsonPropertyDescription(
-              "Open connections of the former holder whose clients the new holder told to reconnect."
-                  + " Absent if the new holder did not report it.")
+              "Number of stale connections to the former holder that the new holder tried to"
+                  + " reset. Absent if the new holder did not report it.")
           @Nullable Integer wokenClients) {
     /** The limit of {@code wokenClients} in the schema. */
     public static final int MOST_WOKEN_CLIENTS = 1_000_000;
@@ -284,18 +304,18 @@ public record ControlPlaneEndpointStatus(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SwitchoverStatus(
       @JsonPropertyDescription(
-              "Answer to the annotation mainstay.dev/switchover. A request is carried out once; to"
-                  + " ask for the same node again, remove the annotation and set it anew.")
+              "Result of the annotation mainstay.dev/switchover. A request runs once; to"
+                  + " request the same node again, remove the annotation and add it again.")
           @Nullable SwitchoverRequest request,
-      @JsonPropertyDescription("The switchover that goes on, or the last one.")
+      @JsonPropertyDescription("The current or most recent switchover.")
           @Nullable SwitchoverRun run) {}
 
   /** The answer to a requested switchover. {@code node} is the value of the annotation. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SwitchoverRequest(
       @Required @Size(max = 253) @JsonPropertyDescription("Value of the annotation.") String node,
-      @Required @JsonPropertyDescription("What became of the request.") Result result,
-      @Size(max = 1024) @JsonPropertyDescription("The result in words.")
+      @Required @JsonPropertyDescription("Result of the request.") Result result,
+      @Size(max = 1024) @JsonPropertyDescription("Human-readable description of the result.")
           @Nullable String message) {}
 
   /** One switchover. {@code endedAt} and {@code result} are absent while it is running. */
@@ -303,17 +323,20 @@ public record ControlPlaneEndpointStatus(
   public record SwitchoverRun(
       @Required @Size(max = 253) @JsonPropertyDescription("Node that takes the addresses.")
           String to,
-      @Required @Size(max = 8) @JsonPropertyDescription("Nodes that had them.")
+      @Required @Size(max = 8) @JsonPropertyDescription("Nodes that held the addresses before.")
           List<@Size(max = 253) String> from,
       @Required @Size(max = 8) @JsonPropertyDescription("Virtual IPs that move.")
           List<@Size(max = 45) String> addresses,
       @Required @Size(max = 64) @JsonPropertyDescription("Requested, Cordoned, RollOut or Leaving.")
           String cause,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it began.") String startedAt,
-      @Size(max = 40) @JsonPropertyDescription("When it ended. Absent while it runs.")
+      @Required @Size(max = 40) @JsonPropertyDescription("When the switchover started.")
+          String startedAt,
+      @Size(max = 40) @JsonPropertyDescription("When the switchover ended. Absent while it runs.")
           @Nullable String endedAt,
-      @JsonPropertyDescription("How it ended. Absent while it runs.") @Nullable Result result,
-      @Size(max = 1024) @JsonPropertyDescription("The result in words.") @Nullable String message) {
+      @JsonPropertyDescription("Result of the switchover. Absent while it runs.")
+          @Nullable Result result,
+      @Size(max = 1024) @JsonPropertyDescription("Human-readable description of the result.")
+          @Nullable String message) {
     public SwitchoverRun {
       from = from == null ? List.of() : List.copyOf(from);
       addresses = addresses == null ? List.of() : List.copyOf(addresses);

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.topology == 'External' ? has(self.external) : !has(self.external)",
     message =
-        "spec.external belongs to topology External, and only to it. Set spec.external with"
-            + " endpoints and secretRef for External, or remove it for Stacked.")
+        "spec.external is required for topology External, and not allowed otherwise. Set"
+            + " spec.external with endpoints and secretRef for External, or remove it for Stacked.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdTopologySpec(
     @Required
@@ -31,26 +31,27 @@ public record EtcdTopologySpec(
             "Where the members run. Stacked: one member on each control-plane node, as kubeadm"
                 + " sets it up. External: on machines that are named in external.endpoints.")
         Topology topology,
-    @Default("{}") @JsonPropertyDescription("How the members of a stacked etcd are found.")
+    @Default("{}") @JsonPropertyDescription("Discovery settings for a stacked etcd.")
         Stacked stacked,
-    @JsonPropertyDescription("How the members of an external etcd are found and asked.")
+    @JsonPropertyDescription("Endpoints and credentials of an external etcd.")
         @Nullable External external,
-    @Default("{}") @JsonPropertyDescription("How often the members are asked.") Probe probe,
-    @Default("{}") @JsonPropertyDescription("What counts as good enough.")
+    @Default("{}") @JsonPropertyDescription("Timing of the etcd health probes.") Probe probe,
+    @Default("{}")
+        @JsonPropertyDescription("Requirements that etcd must meet to be reported as healthy.")
         Expectations expectations,
     @Default("{}")
         @JsonPropertyDescription(
             "Whether the operator recommends repairs of etcd, or carries them out.")
         Actions actions,
     @JsonPropertyDescription(
-            "While true no repair runs and no Events are recorded for this resource, for planned work on etcd."
-                + " Observation, backups, status and metrics go on.")
+            "Pauses repairs and Events for this resource, for planned etcd maintenance."
+                + " Monitoring, backups, status and metrics continue.")
         boolean paused,
     @JsonPropertyDescription(
-            "Takes backups, and proves each by restoring it: docs/backup.md. The chart's value"
-                + " backup.enabled must be true.")
+            "Takes backups, and verifies each with a test restore: docs/backup.md. The"
+                + " chart's value backup.enabled must be true.")
         @Nullable BackupSpec backup,
-    @JsonPropertyDescription("What the operator does about planned work on the nodes.")
+    @JsonPropertyDescription("Settings for planned node maintenance.")
         @Nullable Disruption disruption) {
 
   public EtcdTopologySpec {
@@ -99,10 +100,10 @@ public record EtcdTopologySpec(
   /** What the operator does about planned work on the nodes. */
   public record Disruption(
       @JsonPropertyDescription(
-              "Holds the drain of a control-plane node until its loss is safe, and until the"
-                  + " virtual IPs, etcd's leadership and the load balancers' connections have left"
-                  + " it. The operator then moves etcd's leadership itself. The chart's value"
-                  + " maintenance.enabled must be true.")
+              "Blocks the drain of a control-plane node until the node can be taken down"
+                  + " safely, and until the virtual IPs, etcd's leadership and the load balancers'"
+                  + " connections have moved off it. The operator then moves etcd's leadership"
+                  + " itself. The chart's value maintenance.enabled must be true.")
           boolean guard) {}
 
   /** Where etcd's members run. */
@@ -122,9 +123,9 @@ public record EtcdTopologySpec(
           @JsonPropertyDescription("Client port of etcd on each node.")
           int clientPort,
       @JsonPropertyDescription(
-              "Nodes that run a member. Without it, all nodes with the label"
-                  + " node-role.kubernetes.io/control-plane, whatever its value. With k3s and"
-                  + " RKE2, those with the label node-role.kubernetes.io/etcd.")
+              "Nodes that run a member. Defaults to all nodes with the label"
+                  + " node-role.kubernetes.io/control-plane, whatever its value. With k3s and RKE2,"
+                  + " those with the label node-role.kubernetes.io/etcd.")
           @Nullable NodeSelector nodeSelector) {
     public Stacked {
       clientPort = clientPort == 0 ? 2379 : clientPort;
@@ -145,13 +146,13 @@ public record EtcdTopologySpec(
       @Required
           @Size(min = 1, max = 9)
           @JsonPropertyDescription(
-              "Client addresses of the members, one each. All of them should be named: etcd's own"
-                  + " list is lost with its quorum.")
+              "Client URLs, one for each member. List all members, because etcd's own member"
+                  + " list is unavailable without a quorum.")
           List<Endpoint> endpoints,
       @Required
           @JsonPropertyDescription(
-              "Secret in the operator's namespace with the keys ca.crt, tls.crt and tls.key. The"
-                  + " chart's value etcd.secrets must name it.")
+              "Secret in the operator's namespace with the keys ca.crt, tls.crt and tls.key."
+                  + " The chart's value etcd.secrets must list it.")
           SecretRef secretRef) {
     public External {
       endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
@@ -166,8 +167,8 @@ public record EtcdTopologySpec(
       messageExpression =
           "'endpoint ' + self.url + ' is not https://host:port. ' + (self.url.contains(',') ?"
               + " 'Give each member an entry of its own.' : 'Write the scheme https, a host name or"
-              + " address, and the client port, without a path or a slash at the end: etcd is asked"
-              + " with a client certificate, and never over plain HTTP.')")
+              + " address, and the client port, without a path or a slash at the end: the operator"
+              + " connects to etcd with a client certificate, and never over plain HTTP.')")
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Endpoint(
       @Required
@@ -218,15 +219,15 @@ public record EtcdTopologySpec(
           @Min(1)
           @Max(30)
           @JsonPropertyDescription(
-              "Seconds from one round of probes to the next. A lost member is on the resource"
-                  + " within 10 s at the default of 2, later with a longer interval.")
+              "Seconds between probes. With the default of 2, the status shows a failed"
+                  + " member within 10 s; a longer interval delays that.")
           int intervalSeconds,
       @Min(1)
           @Max(50)
           @JsonInclude(JsonInclude.Include.NON_NULL)
           @JsonPropertyDescription(
-              "etcd's election timeout. A worse state is published after five times as long at the"
-                  + " earliest. Without it, 1 for kubeadm and an external etcd, and 5 for any other"
+              "etcd's election timeout. A worse state is reported only after at least five"
+                  + " timeouts. Defaults to 1 for kubeadm and an external etcd, and 5 for any other"
                   + " stacked etcd.")
           @Nullable Integer electionTimeoutSeconds) {
     public Probe {
@@ -243,8 +244,11 @@ public record EtcdTopologySpec(
   public record Actions(
       @Default("Observe")
           @JsonPropertyDescription(
-              "Recommend fills status.plannedActions with what should be done and the exact"
-                  + " command. Repair also removes a dead member whose Node was deleted, cures a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true.")
+              "Recommend fills status.plannedActions with recommended actions and their"
+                  + " commands. Repair also removes a dead member whose Node was deleted, runs"
+                  + " NOSPACE recovery on a full database, and moves the leadership off a cordoned"
+                  + " node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled"
+                  + " must be true.")
           ActionMode mode) {
     public Actions {
       mode = mode == null ? ActionMode.Observe : mode;
@@ -265,30 +269,31 @@ public record EtcdTopologySpec(
   @ValidationRule(
       value = "!has(self.members) || self.members % 2 == 1",
       message =
-          "expectations.members is an even number, which survives no more failures than one less."
-              + " Set an odd one: 1, 3, 5, 7 or 9.")
+          "expectations.members is an even number, which tolerates no more failures than one"
+              + " member fewer. Set an odd one: 1, 3, 5, 7 or 9.")
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Expectations(
       @Default("1")
           @Min(0)
           @Max(3)
           @JsonPropertyDescription(
-              "Further member failures that etcd must survive; below it the state is AtRisk and"
-                  + " FaultTolerant is False. 0 suits a single-node cluster.")
+              "Number of additional member failures that etcd must tolerate; below it the"
+                  + " state is AtRisk and FaultTolerant is False. 0 suits a single-node cluster.")
           Integer minFaultTolerance,
       @Min(1)
           @Max(9)
           @JsonPropertyDescription(
-              "Voting members that there should be; any other number is Degraded. Odd.")
+              "Expected number of voting members; must be odd. With any other number, the"
+                  + " state is Degraded.")
           @Nullable Integer members,
       @JsonPropertyDescription(
-              "Whether the loss of any one zone (node label topology.kubernetes.io/zone, or zone of"
-                  + " the endpoint) must be survived as well; if it is not, the state is AtRisk."
-                  + " Members without one count as one zone.")
+              "Whether etcd must also tolerate the loss of any one zone (node label"
+                  + " topology.kubernetes.io/zone, or zone of the endpoint); if it does not, the"
+                  + " state is AtRisk. Members without a zone count as one zone.")
           boolean requireZoneTolerance,
       @JsonPropertyDescription(
-              "Whether an even number of voters is intended. It survives no more failures than one"
-                  + " voter less, so it is Degraded otherwise.")
+              "Whether an even number of voters is intended. It tolerates no more failures"
+                  + " than one voter fewer, so the state is Degraded otherwise.")
           boolean allowEven) {
     public Expectations {
       minFaultTolerance = minFaultTolerance == null ? Integer.valueOf(1) : minFaultTolerance;

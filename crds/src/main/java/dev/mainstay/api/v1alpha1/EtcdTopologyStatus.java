@@ -25,22 +25,24 @@ public record EtcdTopologyStatus(
     @Min(-1)
         @Max(9007199254740991L)
         @JsonPropertyDescription(
-            "Generation of the resource that this status is about; -1 before the first"
-                + " reconcile.")
+            "Generation of the resource that this status describes; -1 before the first"
+                + " reconciliation.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("The worst thing that is true now, after its hold time.")
+    @JsonPropertyDescription(
+            "Overall state of etcd: the most severe state that applies and has lasted for its"
+                + " hold time.")
         @Nullable State state,
     @Size(max = 1024) @JsonPropertyDescription("The state in one sentence.")
         @Nullable String summary,
-    @Size(max = 16) @JsonPropertyDescription("Voters that take part, of all voters.")
+    @Size(max = 16) @JsonPropertyDescription("Number of participating voters, out of all voters.")
         @Nullable String quorumText,
     @JsonProperty("clusterID")
         @Pattern("^[0-9a-f]{16}$")
-        @JsonPropertyDescription("etcd's id of the cluster.")
+        @JsonPropertyDescription("etcd cluster ID.")
         @Nullable String clusterId,
-    @Size(max = 32) @JsonPropertyDescription("Lowest version among the members that answer.")
+    @Size(max = 32) @JsonPropertyDescription("Lowest version among the members that respond.")
         @Nullable String etcdVersion,
-    @JsonPropertyDescription("The numbers behind the state.") @Nullable QuorumStatus quorum,
+    @JsonPropertyDescription("Quorum and fault tolerance.") @Nullable QuorumStatus quorum,
     @JsonPropertyDescription("The raft leader.") @Nullable LeaderStatus leader,
     @Size(max = 16) @JsonPropertyDescription("etcd's member list.")
         @Nullable List<MemberStatus> members,
@@ -48,30 +50,32 @@ public record EtcdTopologyStatus(
         @Nullable List<FailureDomain> failureDomains,
     @Size(max = 16)
         @JsonPropertyDescription(
-            "Members that answer nobody and that no node runs, for more than 15 minutes.")
+            "Members that have been unreachable and without a node for more than 15 minutes.")
         @Nullable List<OrphanMember> orphanMembers,
     @Size(max = 16)
-        @JsonPropertyDescription("Selected nodes that run no member, for more than 15 minutes.")
+        @JsonPropertyDescription("Selected nodes that have had no member for more than 15 minutes.")
         @Nullable List<@Size(max = 253) String> nodesWithoutMember,
-    @JsonPropertyDescription("Which node may be taken down now, over etcd and load balancers.")
+    @JsonPropertyDescription(
+            "Which nodes can be taken down now, considering both etcd and the load balancers.")
         @Nullable Disruption disruption,
-    @JsonPropertyDescription("The round of probes that this status is based on.")
-        @Nullable Probe probe,
+    @JsonPropertyDescription("The probe that this status is based on.") @Nullable Probe probe,
     @Size(max = 20) @JsonPropertyDescription("Changes of the state, oldest first.")
         @Nullable List<Transition> history,
-    @Size(max = 16) @JsonPropertyDescription("docs/etcd-conditions.md explains them.")
+    @Size(max = 16) @JsonPropertyDescription("Conditions of etcd. See docs/etcd-conditions.md.")
         @Nullable List<Condition> conditions,
     @Size(max = 32)
         @JsonPropertyDescription(
-            "What should be done, most urgent first; only with spec.actions.mode Recommend or Repair.")
+            "Recommended actions, most urgent first; only with spec.actions.mode Recommend or"
+                + " Repair.")
         @Nullable List<PlannedAction> plannedActions,
     @JsonPropertyDescription(
-            "How to get the quorum back. It appears when the quorum is lost, and stays the same until"
-                + " the old cluster has a quorum again, or the new one has as many voters.")
+            "Plan to recover from quorum loss. It appears when the quorum is lost, and stays"
+                + " the same until the old cluster has a quorum again, or the new one has as many"
+                + " voters.")
         @Nullable RecoveryPlan recoveryPlan,
-    @JsonPropertyDescription("The backups; only with spec.backup.") @Nullable BackupStatus backup,
+    @JsonPropertyDescription("Backup status; only with spec.backup.") @Nullable BackupStatus backup,
     @JsonPropertyDescription(
-            "What the operator has changed in etcd; only with spec.actions.mode Repair.")
+            "Repairs that the operator has run; only with spec.actions.mode Repair.")
         @Nullable RepairStatus repairs) {
 
   /** Without backups. */
@@ -262,10 +266,10 @@ public record EtcdTopologyStatus(
       @Required
           @JsonProperty("memberID")
           @Pattern("^[0-9a-f]{16}$")
-          @JsonPropertyDescription("Id of the member.")
+          @JsonPropertyDescription("ID of the member.")
           String memberId,
       @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
-      @Size(max = 253) @JsonPropertyDescription("Node that runs it.") @Nullable String node,
+      @Size(max = 253) @JsonPropertyDescription("Node that runs the leader.") @Nullable String node,
       @Required @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("The raft term.")
           long term,
       @Required @Size(max = 40) @JsonPropertyDescription("When this leader was first seen.")
@@ -274,43 +278,50 @@ public record EtcdTopologyStatus(
   /** Members that fail together, because they are in the same zone. */
   public record FailureDomain(
       @Required @Size(max = 63) @JsonPropertyDescription("Name of the zone.") String name,
-      @Required @Min(0) @Max(16) @JsonPropertyDescription("Voters in it.") int voters,
-      @Required @JsonPropertyDescription("What becomes of quorum if the zone fails now.")
+      @Required @Min(0) @Max(16) @JsonPropertyDescription("Number of voters in the zone.")
+          int voters,
+      @Required @JsonPropertyDescription("Effect on the quorum if the zone fails now.")
           IfLost ifLost) {}
 
   /** A member in etcd's list that no node runs. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OrphanMember(
-      @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("Id of the member.") String id,
+      @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("ID of the member.") String id,
       @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
-      @Size(max = 300) @JsonPropertyDescription("Its address for other members.")
-          @Nullable String peerURL,
-      @Required @Size(max = 40) @JsonPropertyDescription("Since when it is an orphan.")
+      @Size(max = 300) @JsonPropertyDescription("Peer URL of the member.") @Nullable String peerURL,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the member became an orphan.")
           String since,
-      @Required @JsonPropertyDescription("Whether the voters that answer have a quorum without it.")
+      @Required
+          @JsonPropertyDescription(
+              "Whether the responding voters have a quorum without this member.")
           boolean removable,
-      @Required @Size(max = 512) @JsonPropertyDescription("Why it is removable or not.")
+      @Required
+          @Size(max = 512)
+          @JsonPropertyDescription("Why the member can or cannot be removed.")
           String why) {}
 
   /** Which nodes may be taken down now. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Disruption(
-      @Required
-          @JsonPropertyDescription("Whether any one node, whichever it is, may be taken down now.")
+      @Required @JsonPropertyDescription("Whether any single node can be taken down now.")
           boolean allowed,
       @Required
           @Size(max = 64)
-          @JsonPropertyDescription("Nodes of which any one, but only one, may be taken down now.")
+          @JsonPropertyDescription(
+              "Nodes that are safe to take down now. Take down only one of them.")
           List<@Size(max = 253) String> nodes,
       @Required
           @Size(max = 64)
           @JsonPropertyDescription("Reason of the condition DisruptionAllowed.")
           String reason,
-      @Required @Size(max = 1024) @JsonPropertyDescription("The answer in words.") String message,
+      @Required
+          @Size(max = 1024)
+          @JsonPropertyDescription("Human-readable explanation of the result.")
+          String message,
       @Size(max = 40)
           @JsonPropertyDescription(
-              "Do not use the answer after this time. It passes if the status cannot be written, for"
-                  + " example because the database is full.")
+              "Do not use the result after this time. It expires if the status cannot be"
+                  + " written, for example because the database is full.")
           @Nullable String validUntil,
       @JsonPropertyDescription("The drain guard; only with spec.disruption.guard.")
           @Nullable GuardStatus guard) {
@@ -341,15 +352,17 @@ public record EtcdTopologyStatus(
 
   /** The probe round that this status is based on. */
   public record Probe(
-      @Required @Size(max = 40) @JsonPropertyDescription("Time of the round.") String time) {}
+      @Required @Size(max = 40) @JsonPropertyDescription("Time of the probe.") String time) {}
 
   /** One change of the state. */
   public record Transition(
       @Required @Size(max = 40) @JsonPropertyDescription("When the state changed.") String time,
-      @Required @JsonPropertyDescription("The state before.") State from,
-      @Required @JsonPropertyDescription("The state after.") State to,
-      @Required @Size(max = 512) @JsonPropertyDescription("Why it changed.") String reason,
-      @Required @Size(max = 253) @JsonPropertyDescription("Replica of the operator that saw it.")
+      @Required @JsonPropertyDescription("The previous state.") State from,
+      @Required @JsonPropertyDescription("The new state.") State to,
+      @Required @Size(max = 512) @JsonPropertyDescription("Why the state changed.") String reason,
+      @Required
+          @Size(max = 253)
+          @JsonPropertyDescription("Operator replica that observed the change.")
           String observedBy) {}
 
   /** Steps that a person has to carry out. The operator does none of them. */
@@ -361,7 +374,7 @@ public record EtcdTopologyStatus(
               "Member with the highest applied index among those that answered and were not"
                   + " corrupt. Absent if there was none.")
           @Nullable String memberId,
-      @Size(max = 253) @JsonPropertyDescription("Its node, or its name, or its id.")
+      @Size(max = 253) @JsonPropertyDescription("The member's node, or else its name or ID.")
           @Nullable String member,
       @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Raft term of that member.")
           @Nullable Long raftTerm,
@@ -370,7 +383,7 @@ public record EtcdTopologyStatus(
       @Required
           @Size(max = 32)
           @JsonPropertyDescription(
-              "What a person has to do, in this order. The lines after the first are commands for"
-                  + " a shell.")
+              "Manual recovery steps, in order. In each step, the lines after the first are"
+                  + " shell commands.")
           List<@Size(max = 2048) String> steps) {}
 }

@@ -18,24 +18,28 @@ public record GuardStatus(
     @Required
         @Size(max = 64)
         @JsonInclude
-        @JsonPropertyDescription("The state in one word; docs/etcd-conditions.md lists them.")
+        @JsonPropertyDescription(
+            "Machine-readable state of the drain guard. See docs/etcd-conditions.md.")
         String reason,
-    @Required @Size(max = 1024) @JsonInclude @JsonPropertyDescription("The state in words.")
+    @Required
+        @Size(max = 1024)
+        @JsonInclude
+        @JsonPropertyDescription("Human-readable description of the state.")
         String message,
     @Size(max = 64) @JsonPropertyDescription("Nodes whose drain has to wait for the operator.")
         List<@Size(max = 253) String> guarded,
-    @Size(max = 64) @JsonPropertyDescription("Nodes whose drain nothing would hold back now.")
+    @Size(max = 64) @JsonPropertyDescription("Nodes whose drain the guard cannot currently block.")
         List<@Size(max = 253) String> unguarded,
     @JsonPropertyDescription("The one node that may be drained now.") @Nullable Permit permit,
-    @Size(max = 64) @JsonPropertyDescription("Drains that have begun and cannot end yet.")
+    @Size(max = 64) @JsonPropertyDescription("Drains that have started and are blocked.")
         List<Waiting> waiting,
     @Size(max = 64)
         @JsonPropertyDescription(
-            "Cordoned nodes without a running guard pod. They count as switched off.")
+            "Cordoned nodes without a running guard pod. They count as powered off.")
         List<Gone> gone,
     @Size(max = GuardStatus.MAX_MOVES)
         @JsonPropertyDescription(
-            "The last moves of etcd's leadership that the operator asked for, oldest first. They"
+            "Recent etcd leadership transfers that the operator requested, oldest first. They"
                 + " do not count as LeaderChurn.")
         List<LeaderMove> leaderMoves) {
   static final int MAX_MOVES = 16;
@@ -58,13 +62,16 @@ public record GuardStatus(
   public record Permit(
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
       @Required @Size(max = 64) @JsonPropertyDescription("UID of its Node object.") String nodeUID,
-      @Required @Size(max = 64) @JsonPropertyDescription("Its boot id when it got the permit.")
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription("Boot ID of the node when the permit was granted.")
           String bootID,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it got the permit.") String since,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the permit was granted.")
+          String since,
       @Required
           @Size(max = 64)
           @JsonPropertyDescription(
-              "MovingLeader, MovingTraffic, or Released once the drain can end.")
+              "MovingLeader, MovingTraffic, or Released once the drain can complete.")
           String step) {
     public static final String MOVING_LEADER = "MovingLeader";
     public static final String MOVING_TRAFFIC = "MovingTraffic";
@@ -76,15 +83,21 @@ public record GuardStatus(
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
       @Required @Size(max = 40) @JsonPropertyDescription("When the drain was first seen.")
           String since,
-      @Required @Size(max = 64) @JsonPropertyDescription("What it waits for, in one word.")
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription("Machine-readable reason why the drain is blocked.")
           String reason,
-      @Required @Size(max = 1024) @JsonPropertyDescription("What it waits for, and what to do.")
+      @Required
+          @Size(max = 1024)
+          @JsonPropertyDescription("Why the drain is blocked, and what to do.")
           String message) {}
 
   /** A node that may be switched off at any moment. */
   public record Gone(
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
-      @Required @Size(max = 64) @JsonPropertyDescription("Its boot id when it lost its guard pod.")
+      @Required
+          @Size(max = 64)
+          @JsonPropertyDescription("Boot ID of the node when it lost its guard pod.")
           String bootID) {}
 
   /** One request to etcd's leader to hand over. */
@@ -92,9 +105,10 @@ public record GuardStatus(
       @Required
           @Min(0)
           @Max(9007199254740991L)
-          @JsonPropertyDescription("Raft term of the leader that was asked to hand over.")
+          @JsonPropertyDescription("Raft term in which the leadership transfer was requested.")
           long term,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it was first asked.") String time) {
+      @Required @Size(max = 40) @JsonPropertyDescription("When the transfer was first requested.")
+          String time) {
     /** The last moves, with one for this term at their end. */
     public static List<LeaderMove> added(List<LeaderMove> moves, long term, Instant now) {
       if (!moves.isEmpty() && moves.getLast().term() == term) {

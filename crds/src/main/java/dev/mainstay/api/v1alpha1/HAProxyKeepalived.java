@@ -17,11 +17,11 @@ public record HAProxyKeepalived(
         @Min(1)
         @Max(255)
         @JsonPropertyDescription(
-            "VRRP router id of the first virtual IP; further ones get the next free ids. Given"
-                + " once and shown in status."
+            "VRRP router ID of the first virtual IP; the others get the next free IDs. IDs"
+                + " are allocated once and shown in the status."
                 + Texts.HELD_BACK)
         int virtualRouterId,
-    @JsonPropertyDescription("Images in place of the one that the chart names.")
+    @JsonPropertyDescription("Overrides the data plane image that the chart sets.")
         @Nullable Images images) {
   static final HAProxyKeepalived DEFAULT = new HAProxyKeepalived(51, null);
 

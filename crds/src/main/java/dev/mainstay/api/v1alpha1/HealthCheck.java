@@ -23,32 +23,34 @@ public record HealthCheck(
         @Size(min = 1, max = 128)
         @Pattern("^/(readyz|livez|healthz)(/[a-z0-9][a-z0-9-]*)*$")
         @JsonPropertyDescription(
-            "What is asked: a health endpoint of the API server or one of its parts. It has to"
-                + " answer 200 to a user without rights.")
+            "Path to check: a health endpoint of the API server, or one of its individual"
+                + " checks. It must return 200 to a user without permissions.")
         String path,
     @Default("5000")
         @Min(250)
         @Max(60_000)
         @JsonPropertyDescription(
-            "Milliseconds from the end of a check to the next. An API server that is down is asked"
-                + " at least once a second.")
+            "Milliseconds from the end of a check to the next. An API server that is down is"
+                + " checked at least once a second.")
         int intervalMillis,
     @Default("2")
         @Min(1)
         @Max(10)
-        @JsonPropertyDescription("Failed checks in a row that take an API server out.")
+        @JsonPropertyDescription(
+            "Consecutive failed checks after which an API server is marked down.")
         int fall,
     @Default("2")
         @Min(1)
         @Max(10)
-        @JsonPropertyDescription("Good checks in a row that bring an API server back.")
+        @JsonPropertyDescription(
+            "Consecutive successful checks after which an API server is marked up.")
         int rise,
     @Default("3000")
         @Min(500)
         @Max(30_000)
         @JsonPropertyDescription(
-            "Milliseconds within which an answer has to come. /readyz waits up to 2 s for etcd,"
-                + " so less than that takes every API server out during an election.")
+            "Timeout of a check, in milliseconds. /readyz waits up to 2 s for etcd, so a"
+                + " shorter timeout marks every API server down during an election.")
         int timeoutMillis) {
   static final HealthCheck DEFAULT = new HealthCheck("/readyz", 5000, 2, 2, 3000);
 

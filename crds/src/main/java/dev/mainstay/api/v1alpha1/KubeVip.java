@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 public record KubeVip(
     @Default("{\"durationSeconds\": 15}")
         @JsonPropertyDescription(
-            "The Lease of each network. The node that has it has the virtual IPs of that network.")
+            "Leader election settings. Each network has a Lease, whose holder holds that"
+                + " network's virtual IPs.")
         Lease lease,
     @JsonPropertyDescription(
-            "With this, every node has all virtual IPs and announces them to its routers by BGP."
-                + " Leases are not used. Adding or removing it is held back while an address is"
-                + " served.")
+            "Enables BGP mode: every node holds all virtual IPs and announces them to its"
+                + " routers. Leases are not used. Adding or removing it is not applied while an"
+                + " address is served.")
         @Nullable Bgp bgp) {
   static final KubeVip DEFAULT = new KubeVip(Lease.DEFAULT, null);
 
@@ -45,25 +46,28 @@ public record KubeVip(
       value = "self.renewDeadlineSeconds * 10 > self.retryPeriodSeconds * 12",
       fieldPath = ".retryPeriodSeconds",
       message =
-          "spec.kubeVip.lease.retryPeriodSeconds must be less than renewDeadlineSeconds divided by"
-              + " 1.2, or no attempt to renew could be repeated. Set for example 2 and 10.")
+          "spec.kubeVip.lease.retryPeriodSeconds must be less than renewDeadlineSeconds"
+              + " divided by 1.2, or a failed renewal could not be retried. Set for example 2 and"
+              + " 10.")
   public record Lease(
       @Default("15")
           @Min(3)
           @Max(300)
           @JsonPropertyDescription(
-              "Seconds after which another node takes the addresses of a holder that is silent.")
+              "Seconds after which another node takes over from a holder that has not renewed"
+                  + " the Lease.")
           int durationSeconds,
       @Default("10")
           @Min(2)
           @Max(299)
           @JsonPropertyDescription(
-              "Seconds after which a holder that reaches no API server gives its addresses up.")
+              "Seconds after which a holder that cannot reach an API server releases its"
+                  + " addresses.")
           int renewDeadlineSeconds,
       @Default("2")
           @Min(1)
           @Max(10)
-          @JsonPropertyDescription("Seconds between two attempts to renew or to get the Lease.")
+          @JsonPropertyDescription("Seconds between attempts to acquire or renew the Lease.")
           int retryPeriodSeconds) {
     static final Lease DEFAULT = new Lease(15, 10, 2);
 
@@ -80,7 +84,7 @@ public record KubeVip(
       @Required
           @Min(1)
           @Max(4294967295L)
-          @JsonPropertyDescription("Number of the autonomous system that the nodes belong to.")
+          @JsonPropertyDescription("Autonomous system number (ASN) of the nodes.")
           long asn,
       @Required
           @Size(min = 1, max = 8)
@@ -90,8 +94,8 @@ public record KubeVip(
           @Min(3)
           @Max(300)
           @JsonPropertyDescription(
-              "Seconds after which a router stops using a node that is silent. The router may choose"
-                  + " a shorter time.")
+              "BGP hold time: seconds after which a router stops using an unresponsive node."
+                  + " The router may choose a shorter time.")
           int holdTimeSeconds) {
     public Bgp {
       peers = peers == null ? List.of() : List.copyOf(peers);
@@ -103,9 +107,9 @@ public record KubeVip(
   @ValidationRule(
       value = "isIP(self.address) && ip(self.address).family() == 4",
       fieldPath = ".address",
-      message = "the address of a BGP peer is no IPv4 address. Set that of the router.",
+      message = "the address of a BGP peer is not an IPv4 address. Set that of the router.",
       messageExpression =
-          "'the address of a BGP peer is no IPv4 address: ' + ("
+          "'the address of a BGP peer is not an IPv4 address: ' + ("
               + Texts.ADDRESS_MISTAKES
               + "'set that of the router.')")
   @ValidationRule(
@@ -122,7 +126,7 @@ public record KubeVip(
       @Required
           @Min(1)
           @Max(4294967295L)
-          @JsonPropertyDescription("Number of the autonomous system that the router belongs to.")
+          @JsonPropertyDescription("Autonomous system number (ASN) of the router.")
           long asn,
       @Default("false")
           @JsonPropertyDescription("Whether other routers are between the nodes and this one.")

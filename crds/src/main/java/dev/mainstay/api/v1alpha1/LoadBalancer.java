@@ -14,14 +14,15 @@ public record LoadBalancer(
         @JsonPropertyDescription(
             "LeastConnections evens out the long watches that make up most of the load;"
                 + " RoundRobin counts new connections only. PreferLocal uses the holder's own API"
-                + " server while that can serve, and otherwise works like LeastConnections.")
+                + " server while that is healthy, and otherwise works like LeastConnections.")
         Algorithm algorithm,
     @Default("8000")
         @Min(100)
         @Max(100_000)
         @JsonPropertyDescription(
-            "Client connections of one HAProxy process; two run on each node. A process whose"
-                + " container may open fewer files takes as many as fit, and says so in its log.")
+            "Maximum number of client connections for each HAProxy process; two run on each"
+                + " node. If the container's open file limit is too low, the process lowers the"
+                + " maximum and logs that.")
         int maxConnections,
     @Default("{\"connectMillis\": 500}") @JsonPropertyDescription("Timeouts of a connection.")
         Timeouts timeouts) {
@@ -54,8 +55,8 @@ public record LoadBalancer(
           @Min(60)
           @Max(604_800)
           @JsonPropertyDescription(
-              "Seconds without a byte in either direction after which a connection is ended."
-                  + " Clients of Kubernetes send a sign of life every 30 s.")
+              "Seconds without traffic in either direction after which a connection is"
+                  + " closed. Kubernetes clients send a keepalive every 30 s.")
           int idleSeconds,
       @Default("5")
           @Min(1)

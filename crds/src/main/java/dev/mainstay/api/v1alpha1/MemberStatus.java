@@ -13,48 +13,55 @@ import org.jspecify.annotations.Nullable;
 /** One member of etcd's member list. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberStatus(
-    @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("Id of the member.") String id,
+    @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("ID of the member.") String id,
     @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
     @Size(max = 253) @JsonPropertyDescription("Kubernetes node that runs the member.")
         @Nullable String node,
-    @Required @JsonPropertyDescription("What it does in raft.") Role role,
-    @Required @JsonPropertyDescription("Whether it counts for the quorum. Learners do not.")
+    @Required @JsonPropertyDescription("Raft role of the member.") Role role,
+    @Required
+        @JsonPropertyDescription("Whether the member counts towards the quorum. Learners do not.")
         boolean voter,
-    @Required @JsonPropertyDescription("What its last probe showed.") Health health,
-    @Required @JsonPropertyDescription("What becomes of quorum if this member fails now.")
+    @Required @JsonPropertyDescription("Result of the member's last probe.") Health health,
+    @Required @JsonPropertyDescription("Effect on the quorum if this member fails now.")
         IfLost ifLost,
     @Required
         @JsonPropertyDescription(
-            "Whether the member's node may be taken down now: quorum and the virtual IPs are shown"
-                + " to outlive it.")
+            "Whether the member's node can be taken down now: the quorum and the virtual IPs"
+                + " are confirmed to remain available without it.")
         boolean safeToDisrupt,
     @Size(max = 63)
         @JsonPropertyDescription(
             "Label topology.kubernetes.io/zone of the node, or zone of the endpoint.")
         @Nullable String zone,
-    @Size(max = 32) @JsonPropertyDescription("As the member says.") @Nullable String version,
-    @Size(max = 4) @JsonPropertyDescription("Alarms that etcd holds for this member.")
+    @Size(max = 32) @JsonPropertyDescription("etcd version that the member reports.")
+        @Nullable String version,
+    @Size(max = 4) @JsonPropertyDescription("Active etcd alarms of the member.")
         @Nullable List<AlarmType> alarms,
-    @JsonPropertyDescription("How far the member follows raft's log.") @Nullable RaftLag raftLag,
+    @JsonPropertyDescription("How far the member lags behind the raft log.")
+        @Nullable RaftLag raftLag,
     @Min(0) @Max(9007199254740991L) @JsonPropertyDescription("Size of the database file.")
         @Nullable Long dbSizeMiB,
-    @Min(0) @Max(100) @JsonPropertyDescription("Share of the file that holds data.")
+    @Min(0) @Max(100) @JsonPropertyDescription("Percentage of the file that holds data.")
         @Nullable Integer inUsePercent,
-    @Min(0) @Max(100) @JsonPropertyDescription("Share of the space quota in use; from etcd 3.6 on.")
+    @Min(0)
+        @Max(100)
+        @JsonPropertyDescription("Percentage of the space quota in use; from etcd 3.6 on.")
         @Nullable Integer quotaPercent,
-    @Size(max = 8) @JsonPropertyDescription("Its addresses for other members.")
+    @Size(max = 8) @JsonPropertyDescription("Peer URLs of the member.")
         @Nullable List<@Size(max = 300) String> peerURLs,
-    @Size(max = 8) @JsonPropertyDescription("Its addresses for clients.")
+    @Size(max = 8) @JsonPropertyDescription("Client URLs of the member.")
         @Nullable List<@Size(max = 300) String> clientURLs,
     @Size(max = 40)
         @JsonPropertyDescription(
-            "When the first certificate of the chain expires that the member showed last.")
+            "Earliest expiry time in the certificate chain that the member last presented.")
         @Nullable String certNotAfter,
-    @Size(max = 40) @JsonPropertyDescription("When the member last answered, as of the last write.")
+    @Size(max = 40)
+        @JsonPropertyDescription("When the member last responded, as of the last status update.")
         @Nullable String lastSeen,
     @Required @Size(max = 40) @JsonPropertyDescription("When health last changed.")
         String lastTransitionTime,
-    @Size(max = 512) @JsonPropertyDescription("Details of its health.") @Nullable String message) {
+    @Size(max = 512) @JsonPropertyDescription("Details of the member's health.")
+        @Nullable String message) {
 
   MemberStatus withoutReadings() {
     return new MemberStatus(

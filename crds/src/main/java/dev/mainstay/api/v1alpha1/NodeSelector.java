@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.matchExpressions) || size(self.matchExpressions) == 0",
     message =
-        "only an AddressPool takes nodeSelector.matchExpressions. Give the nodes a common label, and"
-            + " name it in matchLabels.")
+        "only an AddressPool supports nodeSelector.matchExpressions. Give the nodes a common"
+            + " label, and name it in matchLabels.")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSelector(
     @Required
@@ -27,7 +27,7 @@ public record NodeSelector(
         Map<@Size(max = 63) String, @Size(max = 63) @Pattern(LABEL_VALUE) String> matchLabels,
     @Size(max = 8)
         @JsonPropertyDescription(
-            "Requirements that a node's labels must all meet. Only an AddressPool takes them.")
+            "Requirements that a node's labels must all meet. Only an AddressPool supports them.")
         List<Requirement> matchExpressions) {
   static final String LABEL_NAME = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?";
   static final String LABEL_VALUE = "^(" + LABEL_NAME + ")?$";

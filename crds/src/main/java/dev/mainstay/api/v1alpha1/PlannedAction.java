@@ -12,19 +12,25 @@ import org.jspecify.annotations.Nullable;
 /** One thing that a person should do. Either {@code command} or {@code blockedBy} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlannedAction(
-    @Required @JsonPropertyDescription("What to do: docs/etcd-repairs.md#recommendations.")
+    @Required
+        @JsonPropertyDescription("Type of the action. See docs/etcd-repairs.md#recommendations.")
         ActionType type,
     @JsonProperty("memberID")
         @Pattern("^[0-9a-f]{16}$")
-        @JsonPropertyDescription("Id of the member that it is about.")
+        @JsonPropertyDescription("ID of the affected member.")
         @Nullable String memberId,
-    @Size(max = 253) @JsonPropertyDescription("Its node, or its name, or its id.")
+    @Size(max = 253) @JsonPropertyDescription("The member's node, or else its name or ID.")
         @Nullable String member,
-    @Required @Size(max = 512) @JsonPropertyDescription("What it is good for.") String why,
-    @Required @Size(max = 40) @JsonPropertyDescription("Since when it is called for.") String since,
-    @Size(max = 2048) @JsonPropertyDescription("To be run as it is. Absent while blocked.")
+    @Required @Size(max = 512) @JsonPropertyDescription("Why the action is recommended.")
+        String why,
+    @Required @Size(max = 40) @JsonPropertyDescription("When the action was first recommended.")
+        String since,
+    @Size(max = 2048)
+        @JsonPropertyDescription(
+            "Command to run, without changes. Absent while the action is blocked.")
         @Nullable String command,
-    @Size(max = 16) @JsonPropertyDescription("Every gate that says no. Absent without one.")
+    @Size(max = 16)
+        @JsonPropertyDescription("Safety checks that block the action. Absent if none does.")
         @Nullable List<Blocker> blockedBy) {
   /** RemoveOrphan and EvictLearner change the member list. The others do not. */
   public enum ActionType {
@@ -38,7 +44,7 @@ public record PlannedAction(
   /** One reason why the action must not be carried out now. */
   public record Blocker(
       @Required @JsonPropertyDescription("The check that fails.") Gate gate,
-      @Required @Size(max = 512) @JsonPropertyDescription("Why it fails.") String message) {}
+      @Required @Size(max = 512) @JsonPropertyDescription("Why the check fails.") String message) {}
 
   /**
    * Conditions that must be met before anybody changes etcd. docs/etcd-repairs.md explains each

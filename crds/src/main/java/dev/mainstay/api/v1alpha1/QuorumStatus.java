@@ -27,26 +27,31 @@ public record QuorumStatus(
     @Required
         @Min(0)
         @Max(16)
-        @JsonPropertyDescription("Voters that may or may not take part: they cannot be asked.")
+        @JsonPropertyDescription("Voters whose state is unknown, because they cannot be probed.")
         int unknown,
     @Required
         @Min(0)
         @Max(8)
-        @JsonPropertyDescription("Failures that this many voters survive when all are well.")
+        @JsonPropertyDescription(
+            "Number of voter failures that etcd tolerates when all voters are healthy.")
         int faultToleranceNominal,
     @Min(-16)
         @Max(8)
         @JsonPropertyDescription(
-            "Further voters that may fail from here. A lower bound: unknown voters do not count."
-                + " Negative while quorum is lost: so many voters have to come back. Absent"
-                + " while it is not known.")
+            "Number of additional voter failures that etcd tolerates now. This is a lower"
+                + " bound: unknown voters do not count. While quorum is lost it is negative, and"
+                + " gives the number of voters that must recover. Absent if unknown.")
         @Nullable Integer faultToleranceNow,
-    @Min(-16) @Max(8) @JsonPropertyDescription("The same if every unknown voter takes part.")
+    @Min(-16)
+        @Max(8)
+        @JsonPropertyDescription(
+            "Upper bound of the current fault tolerance, which assumes that every unknown voter"
+                + " is healthy.")
         @Nullable Integer faultToleranceUpper,
     @Required
         @JsonPropertyDescription(
-            "How the quorum or its loss is known. Inferred: some voters cannot be asked,"
-                + " but all other signs show a loss. None: it is not known.")
+            "How the quorum or its loss was determined. Inferred: some voters cannot be"
+                + " probed, but all other signs show a loss. None: it is unknown.")
         Precision precision,
     @Size(max = 40) @JsonPropertyDescription("When a member last answered a linearizable read.")
         @Nullable String lastProvenTime) {

@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
 public record RepairStatus(
     @Size(max = RepairStatus.MAX_ACTIONS)
         @JsonInclude
-        @JsonPropertyDescription("The last repairs, oldest first.")
+        @JsonPropertyDescription("Recent repairs, oldest first.")
         List<Repair> actions,
     @Size(max = 16)
         @JsonPropertyDescription(
-            "The Node on which each member last worked. Only its deletion allows a removal.")
+            "The Node on which each member was last healthy. Only its deletion allows a removal.")
         List<MemberNode> nodes,
     @Size(max = GuardStatus.MAX_MOVES)
         @JsonPropertyDescription(
-            "The last moves of etcd's leadership off a cordoned node, oldest first. They do not count as LeaderChurn.")
+            "Recent etcd leadership transfers away from a cordoned node, oldest first. They"
+                + " do not count as LeaderChurn.")
         List<LeaderMove> leaderMoves) {
   public static final RepairStatus EMPTY = new RepairStatus(List.of(), List.of(), List.of());
   static final int MAX_ACTIONS = 16;
@@ -52,14 +53,15 @@ public record RepairStatus(
   public record Repair(
       @Required
           @JsonPropertyDescription(
-              "RemoveOrphan, MoveLeader, or DisarmNoSpace for the whole cure of a full database.")
+              "RemoveOrphan, MoveLeader, or DisarmNoSpace for the entire NOSPACE recovery of"
+                  + " a full database.")
           ActionType type,
       @JsonProperty("memberID")
           @Pattern("^[0-9a-f]{16}$")
-          @JsonPropertyDescription("Id of the member that it is about.")
+          @JsonPropertyDescription("ID of the affected member.")
           @Nullable String memberId,
-      @Required @Size(max = 40) @JsonPropertyDescription("When it began.") String time,
-      @Required @JsonPropertyDescription("Whether it has ended, and how.") Result result,
+      @Required @Size(max = 40) @JsonPropertyDescription("When the repair started.") String time,
+      @Required @JsonPropertyDescription("Progress or result of the repair.") Result result,
       @Required
           @Size(max = Repair.MAX_MESSAGE)
           @JsonPropertyDescription("What was done, or why it failed.")
@@ -89,7 +91,7 @@ public record RepairStatus(
       @Required
           @JsonProperty("memberID")
           @Pattern("^[0-9a-f]{16}$")
-          @JsonPropertyDescription("Id of the member.")
+          @JsonPropertyDescription("ID of the member.")
           String memberId,
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String node,
       @Required @Size(max = 64) @JsonPropertyDescription("UID of its Node object.")

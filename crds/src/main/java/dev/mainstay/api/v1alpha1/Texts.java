@@ -2,7 +2,7 @@ package dev.mainstay.api.v1alpha1;
 
 /** Parts of rules and descriptions that several fields share. */
 final class Texts {
-  static final String HELD_BACK = " An edit is held back while an address is served.";
+  static final String HELD_BACK = " A change is not applied while an address is served.";
 
   /**
    * Limit of an address field. The API server runs no rule on an object with a text that is too

@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.interface) || self.interface != 'lo'",
     message =
-        "interface lo reaches no other node. Name the interface of the nodes' subnet, or leave it"
-            + " out.")
+        "interface lo reaches no other node. Specify the interface of the nodes' subnet, or"
+            + " omit the field.")
 @ValidationRule(
     value = "!has(self.interface) || self.interface.matches('^[^@:, ]{1,15}$')",
     fieldPath = ".interface",
     message =
-        "write the name of one interface, with at most 15 characters and without what ip shows"
-            + " from @ or : on. Or leave the field out.")
+        "write the name of one interface, with at most 15 characters and without a suffix"
+            + " that starts with @ or :. Or omit the field.")
 @ValidationRule(
     value = "!has(self.preferredNode) || !self.preferredNode.matches('[A-Z/]')",
     fieldPath = ".preferredNode",
@@ -58,13 +58,13 @@ public record VirtualIP(
         @Size(min = 1, max = 64) // more than a name can have, so that the rule above is heard
         @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$")
         @JsonPropertyDescription(
-            "Network interface that carries the address on every node. Without it each node uses"
-                + " the interface whose subnet holds the address."
+            "Network interface that carries the address on every node. Defaults to the"
+                + " interface whose subnet contains the address."
                 + Texts.HELD_BACK)
         @Nullable String iface,
     @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Node that gets the highest priority for this address. With failover.preempt it takes"
-                + " the address whenever it is fit, without it when the address moves anyway.")
+            "Node that gets the highest priority for this address. With failover.preempt it"
+                + " takes the address whenever it is healthy; otherwise only at the next move.")
         @Nullable String preferredNode) {}

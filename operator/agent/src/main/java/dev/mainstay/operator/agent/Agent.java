@@ -175,7 +175,7 @@ public final class Agent {
     try {
       step.run();
     } catch (RuntimeException e) {
-      machine.log("a step of this round failed: " + e);
+      machine.log("a step of this reconciliation failed: " + e);
     }
   }
 
@@ -233,12 +233,12 @@ public final class Agent {
       return;
     }
     if (may) {
-      machine.log("no node has a load balancer that works: the API server stands in");
+      machine.log("no node has a healthy load balancer: falling back to the local API server");
     }
     try {
       machine.files().standIn(may);
     } catch (IOException e) {
-      machine.log("keepalived's check cannot be told: " + e.getMessage());
+      machine.log("cannot update the fallback file for keepalived's check: " + e.getMessage());
     }
   }
 

@@ -175,7 +175,7 @@ class AgentTest {
 
     // Then
     assertThat(rounds(5)).isEqualTo("generation 1 refused 'Error (line 3) Unknown keyword'");
-    assertThat(node.log.stream().filter(line -> line.contains("the last good one stays")))
+    assertThat(node.log.stream().filter(line -> line.contains("keeping the last valid one")))
         .hasSize(1);
     node.outputs.clear();
     assertThat(rounds(5)).startsWith("generation 1");

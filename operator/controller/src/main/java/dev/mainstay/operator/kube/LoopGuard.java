@@ -31,7 +31,7 @@ public final class LoopGuard {
       LOG.atError()
           .addKeyValue("name", loop)
           .addKeyValue("error", error)
-          .log("round failed; the next one is tried all the same");
+          .log("periodic task failed; retrying at the next interval");
     }
     lastError = error;
     return error.isEmpty();

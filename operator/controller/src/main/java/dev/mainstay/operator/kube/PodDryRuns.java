@@ -116,7 +116,8 @@ public final class PodDryRuns {
   private Verdict unanswered(DaemonSet set, String cause) {
     return new Verdict.Hold(
         waiting,
-        "the rollout waits for the dry run of a pod of DaemonSet %s%s. If that lasts, check the admission webhooks."
+        ("the rollout waits for the dry run of a pod of DaemonSet %s%s. If this persists,"
+                + " check the admission webhooks.")
             .formatted(set.getMetadata().getName(), cause));
   }
 

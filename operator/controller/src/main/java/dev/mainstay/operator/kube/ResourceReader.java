@@ -71,7 +71,7 @@ final class ResourceReader<S, T, R extends CustomResource<S, T>> extends JsonDes
     String why =
         fault.known.isEmpty()
             ? "which this operator cannot read"
-            : "but this operator knows only " + String.join(", ", fault.known);
+            : "but this operator supports only " + String.join(", ", fault.known);
     Unreadable.mark(resource, field, "%s is %s, %s".formatted(field, value, why));
     // The fields of a list's entry are required, so the whole entry has to go.
     remove(spec, fault.isInEntry() ? fault.at.head() : fault.at);

@@ -65,7 +65,7 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
   /** For an EtcdTopology whose reconcile keeps failing. No node may be taken down meanwhile. */
   public void failed(EtcdTopology topology, Exception error) {
     String message =
-        "EtcdTopology %s: %s. It is tried again; what runs is left as it is."
+        "EtcdTopology %s: %s. The operator will retry; running components are not changed."
             .formatted(topology.getMetadata().getName(), Excerpt.cut(RootCause.of(error), 512));
     Reason reason = EtcdReason.RECONCILE_FAILED;
     var edit = StatusEdit.of(client, topology);

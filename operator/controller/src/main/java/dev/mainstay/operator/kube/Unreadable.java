@@ -38,7 +38,8 @@ public final class Unreadable {
         .reduce((first, second) -> first + "; " + second)
         .map(
             all ->
-                "%s %s: %s. Change that, or install the release of Mainstay that it was written for. Until then, what runs is left as it is."
+                ("%s %s: %s. Change that, or install the release of Mainstay that it was"
+                        + " written for. Until then, running components are not changed.")
                     .formatted(resource.getKind(), resource.getMetadata().getName(), all));
   }
 

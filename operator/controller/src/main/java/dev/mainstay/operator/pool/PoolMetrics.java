@@ -26,11 +26,11 @@ public final class PoolMetrics {
             .register(registry);
     holders =
         MultiGauge.builder("mainstay.pool.address.holders")
-            .description("Nodes that have an address that is in use.")
+            .description("Number of nodes that hold an assigned address.")
             .register(registry);
     pending =
         MultiGauge.builder("mainstay.pool.pending.services")
-            .description("Services that do not have the address that they ask for.")
+            .description("Services that do not have their requested address.")
             .register(registry);
   }
 

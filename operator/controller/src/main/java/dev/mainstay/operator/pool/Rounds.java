@@ -57,7 +57,7 @@ final class Rounds {
 
   private void log(Exception error) {
     if (!Thread.currentThread().isInterrupted() && !error.toString().equals(lastError)) {
-      LOG.warn("the pools were not reconciled; this is tried again", error);
+      LOG.warn("the pools were not reconciled; retrying", error);
     }
     lastError = error.toString();
   }

@@ -147,7 +147,7 @@ public final class Main {
         open.watch(() -> ending || servers.isExcluded(server) || direct.found());
       }
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("API session broke off");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("API session interrupted");
     } finally {
       session = null;
       probes.knownPools.stop();
@@ -206,7 +206,7 @@ public final class Main {
       probes.threads.shutdownNow();
       if (!probes.threads.awaitTermination(LAST_WRITES.toMillis(), TimeUnit.MILLISECONDS)
           || !released) {
-        LOG.warn("not everything stopped in time");
+        LOG.warn("shutdown timed out");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -28,7 +28,7 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
               + notChecked());
     }
     if (!read.anyServed()) {
-      return Line.unknown("No API server shows its certificate. " + notChecked());
+      return Line.unknown("No API server has presented its certificate. " + notChecked());
     }
     return new Line(
         Truth.TRUE,
@@ -104,7 +104,7 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
               "renew the certificates (with kubeadm: kubeadm certs renew all), and restart the"
                   + " control plane";
         };
-    return "On one control-plane node after the other, " + step + ". ";
+    return "On one control-plane node at a time, " + step + ". ";
   }
 
   private String notChecked() {

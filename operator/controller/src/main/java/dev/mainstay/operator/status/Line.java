@@ -2,7 +2,7 @@ package dev.mainstay.operator.status;
 
 /** Status, reason and message of one condition, before it gets a type and times. */
 public record Line(Truth truth, Reason reason, String message) {
-  public static final String NO_REPORTS = "No node has given its status lately.";
+  public static final String NO_REPORTS = "No node has reported its status recently.";
 
   /** For a condition of a ControlPlaneEndpoint that was not observed yet. */
   public static Line unknown(String message) {

@@ -17,7 +17,7 @@ public final class Timestamps {
   /** Throws IllegalArgumentException for another time, with which a sum could also overflow. */
   public static void check(Instant time) {
     if (time.isBefore(FIRST) || time.isAfter(LAST)) {
-      throw new IllegalArgumentException("not a time of a clock: " + time);
+      throw new IllegalArgumentException("implausible timestamp: " + time);
     }
   }
 

@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
  */
 public record TokenAnswer(boolean accepted, Set<String> keys) {
   public static final Line NOT_COMPARED =
-      Line.unknown("Too few API servers have answered the operator's token to compare them.");
+      Line.unknown(
+          "Too few API servers have responded to requests with the operator's token to"
+              + " compare them.");
 
   public TokenAnswer {
     keys = Set.copyOf(keys);
@@ -52,7 +54,8 @@ public record TokenAnswer(boolean accepted, Set<String> keys) {
         : new Line(
             Truth.TRUE,
             EndpointReason.SAME_KEYS,
-            "Every API server that answers the operator accepts its token, and none shows other keys.");
+            "Every API server that answers the operator accepts its token, and none publishes"
+                + " different keys.");
   }
 
   /** Suspects the minority, because the odd server may be the one that issued the token. */

@@ -97,7 +97,7 @@ public final class TokenSecret {
       LOG.atWarn()
           .addKeyValue("name", NAME)
           .addKeyValue("error", RootCause.of(e))
-          .log("status token not looked after; tried again in {} s", pause().toSeconds());
+          .log("cannot reconcile the status token; retrying in {} s", pause().toSeconds());
     }
   }
 

@@ -166,7 +166,7 @@ public record StatusView(
             : role(reports, !holds.isEmpty()),
         reports.isEmpty()
             ? Fact.UNKNOWN
-            : new Fact(working + " of " + balancers + " work", Mark.of(working == balancers)),
+            : new Fact(working + " of " + balancers + " healthy", Mark.of(working == balancers)),
         apiServer(name, endpoints),
         member(name, topologies),
         mayGoDown(name, topologies));
@@ -174,7 +174,7 @@ public record StatusView(
 
   private static Fact role(List<NodeReport> reports, boolean holds) {
     if (reports.isEmpty()) {
-      return new Fact("silent", Mark.UNKNOWN);
+      return new Fact("not reporting", Mark.UNKNOWN);
     }
     boolean fit = reports.stream().allMatch(NodeReport::mayHold);
     return holds
@@ -224,7 +224,7 @@ public record StatusView(
                     (topologies.size() > 1 ? "EtcdTopology " + report.topology() + ": " : "")
                         + Objects.requireNonNull(report.status().disruption()).message())
             .collect(Collectors.joining(" "));
-    return known.isEmpty() ? "Which nodes may be taken down is not known." : known;
+    return known.isEmpty() ? "It is not known which nodes can be taken down." : known;
   }
 
   /** According to the node that reaches most API servers. Only selected nodes are checked. */
@@ -239,7 +239,7 @@ public record StatusView(
             report ->
                 report.backendsDown().contains(name)
                     ? new Fact("down", Mark.BAD)
-                    : new Fact("answers", Mark.GOOD))
+                    : new Fact("up", Mark.GOOD))
         .orElse(Fact.UNKNOWN);
   }
 
@@ -249,7 +249,7 @@ public record StatusView(
             || member.health() == MemberStatus.Health.Replicating;
     return !healthy
         ? new Fact(member.health().name(), Mark.BAD)
-        : new Fact(member.role() == MemberStatus.Role.Leader ? "leads" : "takes part", Mark.GOOD);
+        : new Fact(member.role().name().toLowerCase(Locale.ROOT), Mark.GOOD);
   }
 
   private static Etcd etcd(EtcdReport report) {
@@ -261,7 +261,7 @@ public record StatusView(
         new Fact(
             state.name(), state == State.Unknown ? Mark.UNKNOWN : Mark.of(state == State.Healthy)),
         Objects.requireNonNullElse(status.summary(), "")
-            + (report.stale() ? " This observation is too old." : ""),
+            + (report.stale() ? " This observation is stale." : ""),
         tolerance == null
             ? Fact.UNKNOWN
             : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),

@@ -21,7 +21,7 @@ class ResourceReaderTest {
       delimiter = '|',
       textBlock =
           """
-          EtcdTopology         | actions: {mode: Heal}          | spec.actions.mode is "Heal", but this operator knows only Observe, Recommend, Repair.
+          EtcdTopology         | actions: {mode: Heal}          | spec.actions.mode is "Heal", but this operator supports only Observe, Recommend, Repair.
           EtcdTopology         | probe: {intervalSeconds: soon} | spec.probe.intervalSeconds is "soon", which this operator cannot read.
           ControlPlaneEndpoint | provider: X, deletionPolicy: Z | KubeVip; spec.deletionPolicy is "Z"
           ControlPlaneEndpoint | port: 99999999999              | spec.port is 99999999999

@@ -38,9 +38,11 @@ final class LateMistakes {
 
   private static final List<Mistake> NODES_AND_PODS =
       List.of(
-          new Mistake(EndpointReason.CONFIGURATION_REFUSED, "make room", LateMistakes::fullDisk),
+          new Mistake(
+              EndpointReason.CONFIGURATION_REFUSED, "free up space", LateMistakes::fullDisk),
           new Mistake(EndpointReason.POD_REFUSED, "Label namespace", LateMistakes::podSecurity),
-          new Mistake(EndpointReason.POD_NOT_READY, "correct spec or node", LateMistakes::crash),
+          new Mistake(
+              EndpointReason.POD_NOT_READY, "fix the spec or the node", LateMistakes::crash),
           new Mistake(EndpointReason.SWITCHOVER_FAILED, "uncordon cp-1", LateMistakes::cordon));
 
   private static final List<Mistake> SERVICE =

@@ -108,7 +108,7 @@ class HtmlPageTest {
     assertThat(nodes.get("cp-1"))
         .extracting(Node::role, Node::apiServer, Node::etcd, Node::mayGoDown)
         .containsExactly(
-            new Fact("silent", Mark.UNKNOWN),
+            new Fact("not reporting", Mark.UNKNOWN),
             new Fact("down", Mark.BAD),
             new Fact("Unreachable", Mark.BAD),
             new Fact("yes", Mark.GOOD));
@@ -116,8 +116,8 @@ class HtmlPageTest {
         .extracting(Node::holds, Node::loadBalancers, Node::etcd, Node::mayGoDown)
         .containsExactly(
             List.of(VIP.toString()),
-            new Fact("2 of 2 work", Mark.GOOD),
-            new Fact("leads", Mark.GOOD),
+            new Fact("2 of 2 healthy", Mark.GOOD),
+            new Fact("leader", Mark.GOOD),
             new Fact("no", Mark.BAD));
   }
 

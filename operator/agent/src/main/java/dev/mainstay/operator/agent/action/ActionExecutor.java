@@ -106,7 +106,7 @@ public record ActionExecutor(Host machine) {
     try {
       machine.files().clearAnswer();
     } catch (IOException e) {
-      machine.log("keepalived's answer cannot be emptied: " + e.getMessage());
+      machine.log("cannot clear keepalived's data dump: " + e.getMessage());
     }
   }
 }

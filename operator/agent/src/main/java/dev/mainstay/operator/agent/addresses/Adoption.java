@@ -86,13 +86,14 @@ public final class Adoption {
       actions.add(new Lend(vip.address(), SECONDS));
       if (isIpv6(vip)) {
         // An interface has an IPv6 address only once, so keepalived could not add its own form.
-        actions.add(new Remove(new Copies(vip.address(), vip), "it gets the prefix length 128"));
+        actions.add(
+            new Remove(new Copies(vip.address(), vip), "changing its prefix length to 128"));
         actions.add(new Add(vip.address().hostPrefix(), vip.nic(), List.of()));
       }
       actions.add(new Announce(vip.address(), vip.nic()));
       actions.add(
           new Log(
-              "this node has %s already: it stays while keepalived takes it over on %s"
+              "this node already has %s: keeping it while keepalived takes it over on %s"
                   .formatted(vip.address().hostPrefix(), vip.nic())));
       if (!all.contains(vip)) {
         all.add(vip);

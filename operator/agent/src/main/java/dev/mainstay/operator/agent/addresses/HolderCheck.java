@@ -50,7 +50,9 @@ public final class HolderCheck {
     }
     try (var listener = new VrrpListener(machine, List.of(vrrp))) {
       if (!listener.works()) {
-        machine.log("this node cannot listen for VRRP, so keepalived starts without");
+        machine.log(
+            "cannot listen for VRRP on this node, so keepalived starts without checking for"
+                + " another holder");
         return Optional.empty();
       }
       Optional<String> holder = holder(vrrp, begun);

@@ -35,7 +35,7 @@ public final class Reannouncement {
       if (!vip.routed() && snapshot.state(vip).holds()) {
         actions.add(
             new Log(
-                "%d API servers answer, %d did: announcing %s on %s again"
+                "%d API servers are up, previously %d: announcing %s on %s again"
                     .formatted(before, known, vip.address().hostPrefix(), vip.nic())));
         actions.add(new Announce(vip.address(), vip.nic()));
       }

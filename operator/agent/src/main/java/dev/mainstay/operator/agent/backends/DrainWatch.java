@@ -71,8 +71,8 @@ public final class DrainWatch {
     if (!out.equals(confirmed)) {
       machine.log(
           out.isEmpty()
-              ? "no API server is out for a drain any more"
-              : "node %s is drained: its API server gets no clients"
+              ? "no API server is excluded for a drain any more"
+              : "node %s is drained: its API server receives no traffic"
                   .formatted(String.join(", ", out)));
     }
     confirmed = out;
@@ -114,7 +114,7 @@ public final class DrainWatch {
     }
     routesAllowed = false;
     if (loadBalancers.allowRoutes(false) && routesForbiddenSince == NEVER) {
-      machine.log("this node is drained: it stops announcing the virtual IPs");
+      machine.log("this node is drained: no longer announcing the virtual IPs");
       routesForbiddenSince = machine.time().millis();
     }
     return routesForbiddenSince != NEVER

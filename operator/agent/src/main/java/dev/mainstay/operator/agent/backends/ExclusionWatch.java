@@ -63,7 +63,7 @@ public final class ExclusionWatch {
   private static String describe(ExcludedNodes nodes) {
     return nodes.names().isEmpty()
         ? "no node is excluded any more"
-        : "the etcd member of %s belongs to another cluster: that node gets no clients"
+        : "the etcd member of %s belongs to another cluster: that node receives no traffic"
             .formatted(String.join(", ", nodes.names()));
   }
 }

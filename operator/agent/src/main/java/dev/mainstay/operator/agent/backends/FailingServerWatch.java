@@ -71,7 +71,7 @@ final class FailingServerWatch {
     if (machine.time().millis() - since >= FAILING_MILLIS) {
       ended = true;
       machine.log(
-          "the API server of %s has failed for %d s while another one was ready: ending its connections"
+          "the API server of %s has failed for %d s while another one was ready: closing its connections"
               .formatted(backend.name(), FAILING_MILLIS / 1000));
       // One of the load balancers may not have noticed yet, and would send the clients back.
       loadBalancers.markDown(backend);

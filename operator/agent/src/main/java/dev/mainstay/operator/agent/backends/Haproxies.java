@@ -133,11 +133,11 @@ public final class Haproxies implements LoadBalancers {
     String form = "b=%s&s=%s&action=%s".formatted(proxy, server, action);
     try {
       if (!post(port, form).contains(";st=DONE")) {
-        throw new IOException("it does not know the command or the server");
+        throw new IOException("unknown command or server");
       }
       return true;
     } catch (IOException e) {
-      machine.log("the load balancer on port %d did not take %s: %s".formatted(port, form, e));
+      machine.log("the load balancer on port %d did not accept %s: %s".formatted(port, form, e));
       return false;
     }
   }

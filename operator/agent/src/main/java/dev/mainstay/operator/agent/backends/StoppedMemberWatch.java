@@ -64,7 +64,7 @@ public final class StoppedMemberWatch {
         if (isSuspect(backend, ended) && failsAlone(backend) && isSuspect(backend, ended)) {
           ended = true;
           machine.log(
-              "the API server of %s has lost its etcd member while another one is ready: ending its connections"
+              "the API server of %s has lost its etcd member while another one is ready: closing its connections"
                   .formatted(backend.name()));
           loadBalancers.markDown(backend);
           loadBalancers.endConnections(backend);

@@ -163,7 +163,7 @@ public final class ConfigLoader {
   /** The log says it once; the status repeats it. */
   private void refuse(String reason) {
     if (!reason.equals(refused)) {
-      machine.log("configuration refused, the last good one stays: " + reason);
+      machine.log("configuration refused, keeping the last valid one: " + reason);
     }
     refused = reason;
   }
@@ -186,13 +186,13 @@ public final class ConfigLoader {
       files.tell();
       told = "";
     } catch (IOException e) {
-      machine.log("a reload of keepalived cannot be noted: " + reason(e));
+      machine.log("cannot record the reload of keepalived: " + reason(e));
       told = hash;
     }
     if (now.active().isKeepalived()) {
       machine.node().signal(keepalived.pid(), "HUP");
       machine.log(
-          "keepalived reloads, for generation %d (%s)"
+          "reloading keepalived for generation %d (%s)"
               .formatted(now.active().generation(), now.active().hash()));
     }
     executor.carryOut(takeover.begin(now));

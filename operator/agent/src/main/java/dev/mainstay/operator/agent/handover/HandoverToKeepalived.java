@@ -52,7 +52,7 @@ public final class HandoverToKeepalived {
     if (!managed || machine.time().millis() - listened >= LISTENING_MILLIS) {
       listened = machine.time().millis();
       if (listener != null && listener.heard()) {
-        start("another node speaks VRRP already");
+        start("another node is already sending VRRP advertisements");
         return false;
       }
     }
@@ -60,7 +60,7 @@ public final class HandoverToKeepalived {
       return true;
     }
     executor.carryOut(AddressBridge.untilKeepalivedStarts(active));
-    start("nobody has the virtual IP any more");
+    start("no node holds the virtual IP any more");
     return false;
   }
 
@@ -100,7 +100,7 @@ public final class HandoverToKeepalived {
     try {
       files.free();
     } catch (IOException e) {
-      machine.log("keepalived cannot be told to start: " + e.getMessage());
+      machine.log("cannot signal keepalived to start: " + e.getMessage());
     }
     end();
   }

@@ -40,7 +40,7 @@ public final class HandoverToKubeVip {
     NodeConfig active = machine.files().active().all();
     for (IpAddress address : List.copyOf(kept)) {
       if (!active.keeps(address)) {
-        give(address, "the operator says that kube-vip has it");
+        give(address, "the operator reports that kube-vip has it");
       }
     }
     given.retainAll(active.keeps());

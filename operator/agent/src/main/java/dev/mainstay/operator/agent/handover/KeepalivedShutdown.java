@@ -28,7 +28,7 @@ public final class KeepalivedShutdown {
     if (since == NEVER) {
       since = snapshot.millis();
       return List.of(
-          new Log("kube-vip moves the virtual IPs now: keepalived stops"),
+          new Log("kube-vip manages the virtual IPs now: stopping keepalived"),
           new Signal(keepalived.pid(), "TERM"));
     }
     if (!snapshot.hasPassed(PATIENCE_MILLIS, since)) {

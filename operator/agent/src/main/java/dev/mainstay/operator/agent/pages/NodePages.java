@@ -78,7 +78,7 @@ public final class NodePages implements Pages {
       case "/clients" -> forAgents(request, () -> clients.apply(source));
       case "/witness" ->
           forAgents(request, () -> witness.apply(source, !request.query().isEmpty()));
-      default -> Page.text(404, "no such page\n");
+      default -> Page.text(404, "not found\n");
     };
   }
 

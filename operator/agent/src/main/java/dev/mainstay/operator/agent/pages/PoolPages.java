@@ -46,7 +46,7 @@ public final class PoolPages implements Pages {
                   || Tokens.admitAgent(request.authorization(), content.digests())
               ? ifFresh(shown -> shown.forPeers().text())
               : Page.text(403, "only for the other nodes of this pool\n");
-      default -> Page.text(404, "no such page\n");
+      default -> Page.text(404, "not found\n");
     };
   }
 

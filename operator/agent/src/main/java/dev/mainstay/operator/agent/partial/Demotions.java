@@ -73,7 +73,7 @@ final class Demotions {
                   found ->
                       "this node %s: %s has the lowest priority"
                           .formatted(found.evidence(), source))
-              .orElse(source + " has its priority again"));
+              .orElse(source + " has its normal priority again"));
     }
     told.put(source, symptom);
   }

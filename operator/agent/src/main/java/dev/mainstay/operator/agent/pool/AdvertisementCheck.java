@@ -65,7 +65,8 @@ final class AdvertisementCheck {
         .map(
             text ->
                 text
-                    + ": allow it in the firewalls, or take the address from another program there")
+                    + ": allow it in the firewalls, or remove the address from another"
+                    + " program there")
         .orElse("");
   }
 

@@ -167,7 +167,7 @@ final class ArpCheck {
 
   private void fail(AssignedAddress assignment, IOException e) {
     problem =
-        "the agent cannot ask who has %s (%s): check the interface %s, and that it has NET_RAW"
+        "the agent cannot probe for other holders of %s (%s): check the interface %s, and that it has NET_RAW"
             .formatted(assignment.address(), e.getMessage(), assignment.seat().nic());
   }
 }

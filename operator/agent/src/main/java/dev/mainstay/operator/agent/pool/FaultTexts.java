@@ -49,11 +49,12 @@ final class FaultTexts {
     return switch (fault) {
       case CORDONED, NODE_DELETED, NO_READY_POD -> "";
       case OLD_CONFIGURATION, OLD_PORTS ->
-          "the pool's newest configuration is not in force: check that the kubelet runs and reaches the API";
-      case PROXY_SILENT -> "kube-proxy does not answer on 127.0.0.1:10256: look at its pod";
+          "the pool's newest configuration is not applied: check that the kubelet runs and"
+              + " reaches the API";
+      case PROXY_SILENT -> "kube-proxy does not answer on 127.0.0.1:10256: check its pod";
       case NETWORK_UNAVAILABLE ->
-          "the Node has the condition NetworkUnavailable: look at the network plugin's pod";
-      case PROXY_UNHEALTHY -> "kube-proxy is unhealthy: look at its log";
+          "the Node has the condition NetworkUnavailable: check the network plugin's pod";
+      case PROXY_UNHEALTHY -> "kube-proxy is unhealthy: check its log";
       case NO_FORWARDING ->
           "the kernel forwards no packets: set net.ipv4.ip_forward, or net.ipv6.conf.all.forwarding, to 1";
       case NO_RULES ->

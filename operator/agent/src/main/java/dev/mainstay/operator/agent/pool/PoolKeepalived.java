@@ -106,7 +106,7 @@ final class PoolKeepalived {
         current = true;
       }
     } catch (IOException e) {
-      host.log("keepalived cannot be told about its configuration: " + e);
+      host.log("cannot apply keepalived's configuration: " + e);
     }
   }
 
@@ -130,7 +130,7 @@ final class PoolKeepalived {
     if (!files.told()) {
       files.tell();
       host.node().signal(keepalived.parent().pid(), "HUP");
-      host.log("keepalived reloads, because the pool's addresses or nodes have changed");
+      host.log("reloading keepalived, because the pool's addresses or nodes have changed");
     }
   }
 

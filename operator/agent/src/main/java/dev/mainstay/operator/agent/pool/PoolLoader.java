@@ -83,7 +83,9 @@ final class PoolLoader {
       hash = ConfigHash.of(text);
       problem = "";
     } catch (IllegalArgumentException | IOException e) {
-      problem = "the newest pool.conf is refused, and the last good one stays: " + e.getMessage();
+      problem =
+          "the newest pool.conf is refused, and the last valid one remains in use: "
+              + e.getMessage();
     }
   }
 

@@ -133,7 +133,7 @@ public final class PoolProcess {
       }
       failures.report("");
     } catch (RuntimeException e) {
-      failures.report("this round failed: " + e);
+      failures.report("reconciliation failed: " + e);
     }
   }
 
@@ -143,7 +143,7 @@ public final class PoolProcess {
     changes.tell();
     try {
       if (!ended.await(END_MILLIS, TimeUnit.MILLISECONDS)) {
-        log("the port filter stays, because the node may still have an address");
+        log("keeping the port filter, because the node may still have an address");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

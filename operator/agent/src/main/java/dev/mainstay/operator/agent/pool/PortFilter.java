@@ -55,7 +55,7 @@ final class PortFilter {
       int rules = host.node().nftRules(table.name());
       if (!installed.isEmpty() && (rules != FilterTable.RULES || !written.equals(stamp()))) {
         host.log(
-            "somebody has changed the nftables table %s: restoring it".formatted(table.name()));
+            "the nftables table %s was modified externally: restoring it".formatted(table.name()));
         installed = Map.of();
       }
       // A table without addresses to protect is that of an earlier agent.
@@ -77,7 +77,7 @@ final class PortFilter {
     problem =
         output.ok() || open.isEmpty()
             ? ""
-            : "nftables refuses the port filter (%s): the kernel needs nf_tables and nft_ct"
+            : "nftables rejected the port filter (%s): the kernel needs nf_tables and nft_ct"
                 .formatted(output.text().lines().findFirst().orElse(""));
   }
 

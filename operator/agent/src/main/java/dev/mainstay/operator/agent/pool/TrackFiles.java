@@ -88,7 +88,7 @@ final class TrackFiles {
       RunFolder.overwrite(file(address), value);
       return true;
     } catch (IOException e) {
-      host.log("keepalived cannot be told about %s: %s".formatted(address, e));
+      host.log("cannot write keepalived's track file for %s: %s".formatted(address, e));
       return false;
     }
   }

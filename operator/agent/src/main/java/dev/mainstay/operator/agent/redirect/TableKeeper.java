@@ -111,7 +111,7 @@ final class TableKeeper {
     String error = node.nft(wanted);
     if (error.isEmpty()) {
       log.accept(
-          "port %d of the virtual IPs goes to the load balancers (nftables table %s)"
+          "port %d of the virtual IPs is redirected to the load balancers (nftables table %s)"
               .formatted(port, table.name()));
     }
     return error;
@@ -149,7 +149,7 @@ final class TableKeeper {
   private void report(int port, String found) {
     if (!found.isEmpty() && !found.equals(problem)) {
       log.accept(
-          "port %d of the virtual IPs does not lead to the load balancers: %s"
+          "port %d of the virtual IPs is not redirected to the load balancers: %s"
               .formatted(port, found));
     }
     problem = found;

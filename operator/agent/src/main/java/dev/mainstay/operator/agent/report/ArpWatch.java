@@ -132,6 +132,7 @@ public final class ArpWatch {
   }
 
   private void complain(IOException e) {
-    problems.report("this node cannot ask who else has its virtual IPs: " + e.getMessage());
+    problems.report(
+        "this node cannot probe for other holders of its virtual IPs: " + e.getMessage());
   }
 }

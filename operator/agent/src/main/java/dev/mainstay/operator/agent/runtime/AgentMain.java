@@ -100,10 +100,10 @@ public final class AgentMain {
   /** Never returns. */
   void run() {
     log(
-        "agent of slot %d, generation %d in force"
+        "agent of slot %d, generation %d active"
             .formatted(machine.slot().number(), machine.files().active().generation()));
     if (!System.getProperty("java.vm.info", "").contains("sharing")) {
-      log("the AOT cache does not fit the JVM's options or files: a start takes longer");
+      log("the AOT cache does not fit the JVM's options or files: startup takes longer");
     }
     workers.start("pages", this::serve);
     workers.start("states", this::readStates);
@@ -152,7 +152,7 @@ public final class AgentMain {
               .after(deadConnections.after(found).withAlsoAnswering(others), found.digests());
       pages.show(new NodePages.Content(status(report), found.backends(), found.digests()));
     } catch (RuntimeException e) {
-      log("this round failed: " + e);
+      log("reconciliation failed: " + e);
     }
   }
 

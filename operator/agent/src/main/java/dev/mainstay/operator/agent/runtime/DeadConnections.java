@@ -125,7 +125,7 @@ final class DeadConnections {
         sender.send(TcpSegment.ACK, port, Node.LOOPBACK.socket(port));
       }
     } catch (IOException e) {
-      machine.log("this node may not be able to wake clients: " + e.getMessage());
+      machine.log("this node may not be able to reset stale connections: " + e.getMessage());
     }
   }
 
@@ -165,10 +165,10 @@ final class DeadConnections {
     # HELP mainstay_agent_clients_over_limit 1 if this node has more client connections than it lists.
     # TYPE mainstay_agent_clients_over_limit gauge
     mainstay_agent_clients_over_limit %d
-    # HELP mainstay_agent_wakeup_packets_total Packets sent to the clients of a former holder.
+    # HELP mainstay_agent_wakeup_packets_total Packets sent to reset stale connections to a former holder.
     # TYPE mainstay_agent_wakeup_packets_total counter
     mainstay_agent_wakeup_packets_total %d
-    # HELP mainstay_agent_wakeup_errors_total Such packets that the kernel refused to send.
+    # HELP mainstay_agent_wakeup_errors_total Packets to reset stale connections that the kernel refused to send.
     # TYPE mainstay_agent_wakeup_errors_total counter
     mainstay_agent_wakeup_errors_total %d
     """

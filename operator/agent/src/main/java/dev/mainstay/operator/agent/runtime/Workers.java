@@ -80,7 +80,7 @@ public final class Workers {
       same = rounds.get() == seen ? same + 1 : 0;
       seen = rounds.get();
     }
-    log.accept("the last round has not ended for two minutes: the agent starts again");
+    log.accept("reconciliation has been stuck for two minutes: restarting the agent");
     Runtime.getRuntime().halt(1);
   }
 }

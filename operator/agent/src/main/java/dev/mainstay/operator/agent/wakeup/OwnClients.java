@@ -111,12 +111,12 @@ public final class OwnClients {
       overLimit = found.count > ClientList.LIMIT;
       problems.report(
           overLimit
-              ? "more than %d client connections: after a failover, the others are not woken"
+              ? "more than %d client connections: after a failover, the others are not reset"
                   .formatted(ClientList.LIMIT)
               : "");
     } catch (IOException e) {
       problems.report(
-          "client connections cannot be listed, so a failover wakes none (%s). Load the kernel module tcp_diag"
+          "client connections cannot be listed, so a failover resets none (%s). Load the kernel module tcp_diag"
               .formatted(e.getMessage()));
     }
     clients = found.byAddress();

@@ -175,7 +175,8 @@ public final class WakeUp {
 
   private void complain(IpAddress address, IOException e) {
     problems.report(
-        "a client of %s cannot be woken (%s). A firewall on this node has to let packets out that connection tracking calls INVALID"
+        ("cannot reset a stale connection to %s (%s). This node's firewall must allow outgoing"
+                + " packets in the conntrack state INVALID")
             .formatted(address, e.getMessage()));
   }
 

@@ -40,13 +40,13 @@ public final class InotifyShortage {
       pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
       tried = now;
       host.node().signal(keepalived.pid(), "HUP");
-      host.log("keepalived reloads, to ask for inotify again");
+      host.log("reloading keepalived to retry inotify");
     }
   }
 
   private String read() {
     String text =
-        "keepalived cannot follow its track files, because it gets no inotify %1$s: raise the"
+        "keepalived cannot watch its track files, because it gets no inotify %1$s: raise the"
             + " sysctl fs.inotify.max_user_%1$s on the node";
     return Stream.of("instances", "watches")
         .filter(kind -> host.files().folder().resolve("no-inotify-" + kind).toFile().exists())

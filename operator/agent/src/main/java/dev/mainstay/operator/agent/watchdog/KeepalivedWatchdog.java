@@ -20,7 +20,7 @@ import java.util.List;
 public final class KeepalivedWatchdog {
   public static final String NOT_RUNNING = "keepalived is not running";
   private static final String STOPPED = "keepalived is stopped";
-  private static final String MUTE = "keepalived is mute";
+  private static final String MUTE = "keepalived is unresponsive";
 
   /** Asks keepalived to write its data. This is SIGRTMIN+2. */
   static final String ASK = "36";

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * is the holder, and one whose kube-vip answers could become it.
  */
 public final class KubeVipWatchdog {
-  private static final String SILENT = "kube-vip does not answer any more";
+  private static final String SILENT = "kube-vip no longer responds";
 
   private static final int FOR_EVER = Integer.MAX_VALUE;
 
@@ -115,8 +115,7 @@ public final class KubeVipWatchdog {
     for (Vip vip : routed) {
       if (!snapshot.active().has(vip)) {
         actions.add(
-            new Remove(
-                new Leftovers(List.of(vip), label), "spec.virtualIPs does not have it any more"));
+            new Remove(new Leftovers(List.of(vip), label), "it was removed from spec.virtualIPs"));
       } else if (!snapshot.has(vip) && works(vip)) {
         // kube-vip adds it only when it starts, and would go on announcing it.
         actions.add(new Log(vip.address().hostPrefix() + " is missing on lo: adding it"));

@@ -60,10 +60,10 @@ public final class SourceWatch {
             lost
                 ? SourceLoss.cause(address, links)
                 : excluded ? "not used while this node is excluded" : "back";
-        machine.log("%s, which keepalived speaks from, is %s".formatted(address, state));
+        machine.log("VRRP source address %s is %s".formatted(address, state));
       }
     } catch (IOException e) {
-      machine.log("keepalived cannot be told about %s: %s".formatted(address, e));
+      machine.log("cannot write keepalived's track file for %s: %s".formatted(address, e));
     }
   }
 

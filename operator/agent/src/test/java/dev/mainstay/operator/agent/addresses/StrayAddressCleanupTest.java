@@ -25,7 +25,7 @@ class StrayAddressCleanupTest {
     "FAULT, eth1, '', true",
     "MASTER, eth0, '', false",
     "BACKUP, lo, '', false",
-    "BACKUP, eth0, keepalived is mute, false"
+    "BACKUP, eth0, keepalived is unresponsive, false"
   })
   void addressIsRemovedAfterThreeSeconds(String state, String nic, String fault, boolean removed) {
     // When

@@ -65,7 +65,8 @@ class KeepalivedWatchdogTest {
       faults.add(watchdog.fault());
     }
 
-    assertThat(faults).containsExactly("", "", "", "keepalived is mute", "keepalived is mute");
+    assertThat(faults)
+        .containsExactly("", "", "", "keepalived is unresponsive", "keepalived is unresponsive");
   }
 
   @Test
@@ -74,7 +75,7 @@ class KeepalivedWatchdogTest {
     List.of(1004L, 2004L, 3003L).forEach(millis -> watchdog.next(at(millis).observe()));
 
     // Then
-    assertThat(watchdog.fault()).isEqualTo("keepalived is mute");
+    assertThat(watchdog.fault()).isEqualTo("keepalived is unresponsive");
   }
 
   @Test

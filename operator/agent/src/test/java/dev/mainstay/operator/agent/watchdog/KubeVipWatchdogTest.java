@@ -72,8 +72,7 @@ class KubeVipWatchdogTest {
     assertThat(watch.next(observe(25_000, true, false), ":ms0"))
         .containsExactly(
             new Remove(
-                new Leftovers(BY_ARP.config().vips(), ":ms0"),
-                "kube-vip does not answer any more"));
+                new Leftovers(BY_ARP.config().vips(), ":ms0"), "kube-vip no longer responds"));
   }
 
   @Test
@@ -124,7 +123,7 @@ class KubeVipWatchdogTest {
         .contains(
             new Remove(
                 new Leftovers(ROUTED.config().vips(), ":ms0"),
-                "spec.virtualIPs does not have it any more"));
+                "it was removed from spec.virtualIPs"));
   }
 
   /** kube-vip adds it only when it starts. */

@@ -32,7 +32,7 @@ class SourceWatchTest {
 
     // Then
     assertThat(run.resolve("source-192.0.2.11")).hasContent("1\n");
-    assertThat(node.log).containsExactly("192.0.2.11, which keepalived speaks from, is gone");
+    assertThat(node.log).containsExactly("VRRP source address 192.0.2.11 is gone");
   }
 
   @Test

@@ -68,9 +68,13 @@ public final class EtcdPage {
   private void numbers(EtcdTopologyStatus status) {
     QuorumStatus quorum = status.quorum();
     if (quorum != null) {
-      line("TOLERANCE now  %s".formatted(number(quorum.faultToleranceNow())));
-      line("          most %s".formatted(number(quorum.faultToleranceUpper())));
-      line("          nominal %d".formatted(quorum.faultToleranceNominal()));
+      line(
+          "TOLERANCE %s (voter failures that etcd tolerates now)"
+              .formatted(number(quorum.faultToleranceNow())));
+      line(
+          "          %s if all voters in an unknown state are healthy"
+              .formatted(number(quorum.faultToleranceUpper())));
+      line("          %d when all voters are healthy".formatted(quorum.faultToleranceNominal()));
       line(
           "QUORUM    %s, %d required, %d unknown, %s"
               .formatted(

@@ -119,12 +119,12 @@ public record AddressRequest(
           .or(
               () ->
                   Optional.of(
-                      "is no address. Write one like %s, without a prefix length or a port."
+                      "is not an IP address. Write one like %s, without a prefix length or a port."
                           .formatted(example)));
     }
     if (addresses.stream().anyMatch(address -> address.inet().isAnyLocalAddress())) {
       return Optional.of(
-          "asks for DHCP, which is not supported. Remove it, and a pool gives the address.");
+          "requests DHCP, which is not supported. Remove it, and a pool assigns the address.");
     }
     Optional<String> unreachable =
         addresses.stream().flatMap(address -> AddressMistakes.ofKind(address).stream()).findFirst();
@@ -137,12 +137,14 @@ public record AddressRequest(
     List<Family> asked = addresses.stream().map(IpAddress::family).distinct().toList();
     if (asked.size() < addresses.size()) {
       return Optional.of(
-          "has several addresses of one family. Keep one, and make another Service for each of the others.");
+          "has several addresses of one family. Keep one, and create another Service for each"
+              + " of the others.");
     }
     return families.containsAll(asked)
         ? Optional.empty()
         : Optional.of(
-            "has an address of a family that spec.ipFamilies lacks. Take it out, or, in a dual-stack cluster, set spec.ipFamilyPolicy to RequireDualStack.");
+            "has an address of a family that spec.ipFamilies lacks. Remove it, or, in a"
+                + " dual-stack cluster, set spec.ipFamilyPolicy to RequireDualStack.");
   }
 
   private static Optional<Field> annotation(Service service, List<String> keys) {

@@ -96,7 +96,7 @@ final class AddressSearch {
             owner ->
                 problem(
                     PoolReason.ADDRESS_TAKEN,
-                    "%s %s. Ask for another address.".formatted(address, owner)));
+                    "%s %s. Request another address.".formatted(address, owner)));
   }
 
   private static Optional<Problem> unlisted(Request service, IpAddress address) {
@@ -108,11 +108,12 @@ final class AddressSearch {
     return problem(
         PoolReason.ADDRESS_NOT_IN_POOL,
         requested.addresses().contains(address)
-            ? "%s asks for an address that %s. If %s is free, add it to the spec.addresses of a pool; or ask for another."
+            ? ("%s requests an address that %s. If %s is free, add it to the spec.addresses"
+                    + " of a pool; or request another.")
                 .formatted(requested.asked(), pool, address)
             : "its status has %s from another load balancer, and %s it. Add it to a pool to keep it,"
                     .formatted(address, pool)
-                + " or ask for a new address by naming a pool in the annotation "
+                + " or request a new address by naming a pool in the annotation "
                 + AddressRequest.POOL
                 + ".");
   }
@@ -234,7 +235,7 @@ final class AddressSearch {
     String otherwise =
         pool.deleted()
             ? "%s is being deleted. Use another pool.".formatted(pool.subject())
-            : "%s cannot give the address yet. If this lasts, see: kubectl describe addresspool %s"
+            : "%s cannot assign the address yet. If this persists, see: kubectl describe addresspool %s"
                 .formatted(pool.subject(), pool.name());
     return problem(
         PoolReason.POOL_NOT_READY,
@@ -250,7 +251,7 @@ final class AddressSearch {
     if (stranger != null) {
       return problem(
           PoolReason.ADDRESS_TAKEN,
-          "Service %s has %s from another load balancer. Ask for another address."
+          "Service %s has %s from another load balancer. Request another address."
               .formatted(stranger, address));
     }
     return Optional.ofNullable(wanted.capacity().nodes().foreign().get(address))

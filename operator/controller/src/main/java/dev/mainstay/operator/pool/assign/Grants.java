@@ -57,7 +57,7 @@ final class Grants {
     return Optional.of(
         new Problem(
             PoolReason.TOO_MANY_ADDRESSES,
-            "the pools of this cluster have %d addresses in use, and VRRP has no router ids for more."
+            "the pools of this cluster have %d addresses in use, and VRRP has no router IDs left."
                     .formatted(used.size())
                 + " Delete a Service, or share an address by the annotation "
                 + AddressRequest.SHARING_KEY

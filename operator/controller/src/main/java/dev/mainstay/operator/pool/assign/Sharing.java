@@ -39,7 +39,7 @@ final class Sharing {
             service ->
                 problem(
                     PoolReason.ADDRESS_TAKEN,
-                    "%s has more than %d ports, so it cannot share %s. Remove some, or ask for another address."
+                    "%s has more than %d ports, so it cannot share %s. Remove some, or request another address."
                         .formatted(service.subject(), AddressRequest.MAX_PORTS, wanted.address())));
   }
 
@@ -80,7 +80,7 @@ final class Sharing {
         "%s, the API's address in %s"
             .formatted(wanted.address(), wanted.capacity().pool().subject());
     String otherwise =
-        "or ask for a pool with a range by the annotation " + AddressRequest.POOL + ".";
+        "or request a pool with a range by the annotation " + AddressRequest.POOL + ".";
     if (wanted.service().local()) {
       return problem(
           PoolReason.TRAFFIC_POLICY,
@@ -107,7 +107,7 @@ final class Sharing {
               remedy ->
                   new Problem(
                       PoolReason.ADDRESS_TAKEN,
-                      "%s, and is in another namespace. Ask for another address, or %s to share it."
+                      "%s, and is in another namespace. Request another address, or %s to share it."
                           .formatted(taken, remedy)));
     }
     String key = service.requested().sharingKey();
@@ -117,7 +117,7 @@ final class Sharing {
     if (!key.equals(user.requested().sharingKey()) || (key.isEmpty() && !bothAsk)) {
       return problem(
           PoolReason.ADDRESS_TAKEN,
-          "%s. Ask for another address, or give both Services the same annotation %s to share it."
+          "%s. Request another address, or give both Services the same annotation %s to share it."
               .formatted(taken, AddressRequest.SHARING_KEY));
     }
     // One node holds the address for all of them, so it needs a pod of each.

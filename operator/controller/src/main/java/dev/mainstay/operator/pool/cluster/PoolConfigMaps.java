@@ -148,7 +148,7 @@ public final class PoolConfigMaps {
       LOG.atWarn()
           .addKeyValue("name", pool)
           .addKeyValue("error", RootCause.of(e))
-          .log("the ledger is damaged, and is made anew");
+          .log("the allocation ledger is damaged; rebuilding it");
       return Optional.empty();
     }
   }

@@ -148,11 +148,11 @@ public final class PoolPods {
       String name = update.next().get();
       LOG.atInfo()
           .addKeyValue("name", pool.name())
-          .log("pod {} deleted, its replacement takes the new template", name);
+          .log("pod {} deleted, its replacement uses the new template", name);
       client.pods().inNamespace(settings.namespace()).withName(name).delete();
     }
     return update.outdated()
-        ? new Verdict.Hold(PoolReason.ROLLING, "its pods are replaced, one at a time.")
+        ? new Verdict.Hold(PoolReason.ROLLING, "its pods are being replaced, one at a time.")
         : new Verdict.Allow();
   }
 

@@ -60,11 +60,10 @@ record Overlaps(Map<IpAddress, String> skipped, List<Conflict> conflicts) {
       hosts.forEach((address, owner) -> check.accept(AddressSet.range(address, address), owner));
       cluster.nodes().stream()
           .flatMap(node -> node.podCidrs().stream())
-          .forEach(range -> check.accept(AddressSet.of(range), "lies in the pod range " + range));
+          .forEach(range -> check.accept(AddressSet.of(range), "is in the pod range " + range));
       cluster
           .serviceRanges()
-          .forEach(
-              range -> check.accept(AddressSet.of(range), "lies in the Service range " + range));
+          .forEach(range -> check.accept(AddressSet.of(range), "is in the Service range " + range));
     }
     return new Overlaps(skipped, found.stream().filter(c -> !c.addresses.isEmpty()).toList());
   }

@@ -192,7 +192,7 @@ public final class PoolPolicy {
     String remedy =
         pool.borrows()
             ? "Delete one of the two pools."
-            : "Take %s out of the pool, or end that other use."
+            : "Remove %s from the pool, or stop using it elsewhere."
                 .formatted(Problem.some(overlaps.addresses().entries()));
     return overlaps.conflicts().stream()
         .findFirst()

@@ -15,7 +15,7 @@ public record Problem(PoolReason reason, String message) {
   public static Problem foreignOwner(IpAddress address, String machine) {
     return new Problem(
         PoolReason.FOREIGN_OWNER,
-        "another machine (%s) answers for %s. Take the address from that machine, or ask for"
+        "another machine (%s) answers for %s. Remove the address from that machine, or request"
                 .formatted(machine, address)
             + " another one by the annotation "
             + Labels.ADDRESSES

@@ -41,7 +41,7 @@ public record Ranges(AddressSet addresses, Optional<String> mistake) {
               : "without leading zeros, like 192.0.2.200, 192.0.2.200-192.0.2.231 or 192.0.2.224/28.";
       return wrong(
           AddressMistakes.ofSpelling(text)
-              .orElse("is no address, range or prefix. Write one in each entry, " + examples));
+              .orElse("is not an address, range or prefix. Write one in each entry, " + examples));
     }
     IpAddress first = parsed.getFirst();
     IpAddress last = parsed.getLast();

@@ -56,7 +56,8 @@ final class Subnets {
     Node first = up(nodes).getFirst();
     Optional<String> lack = nodes.ipv6Lack(first, outside.first());
     if (lack.isPresent()) {
-      return "spec.addresses has %s, which no node can hold: node %s %s. Give the nodes permanent IPv6 addresses in that subnet, or take the entry out."
+      return ("spec.addresses has %s, which no node can hold: node %s %s. Give the nodes"
+              + " permanent IPv6 addresses in that subnet, or remove the entry.")
           .formatted(Problem.some(outside.entries()), first.name(), lack.get());
     }
     String iface = nodes.pool().spec().iface();

@@ -69,7 +69,8 @@ public record HolderStatus(
           new Line(
               Truth.FALSE,
               PoolReason.SEVERAL_HOLDERS,
-              "The nodes %s all have %s, so they do not hear each other. Allow VRRP (protocol 112)"
+              ("The nodes %s all have %s, so they do not receive each other's advertisements."
+                          + " Allow VRRP (protocol 112)")
                       .formatted(String.join(", ", holders), address)
                   + " between them. Or, if another program has left it on a node, remove it there.");
     } else if (fault.isPresent()) {
@@ -77,7 +78,7 @@ public record HolderStatus(
           new Line(
               Truth.FALSE,
               PoolReason.HOLDER_IMPAIRED,
-              "Node %s has %s, but %s. The address moves when a better node answers on the pool's port."
+              "Node %s has %s, but %s. The address moves when a healthier node responds on the pool's port."
                   .formatted(holders.getFirst(), address, fault.get()));
     } else if (backups.isEmpty()) {
       line =
@@ -137,7 +138,7 @@ public record HolderStatus(
       return new Line(
           Truth.UNKNOWN,
           PoolReason.NOT_OBSERVED,
-          "No node that reports has %s, but %s may have it. %s"
+          "No reporting node has %s, but %s may have it. %s"
               .formatted(address, Problem.some(silent), see));
     }
     if (!withoutPod.isEmpty()) {
@@ -156,7 +157,7 @@ public record HolderStatus(
                 address,
                 unhealthy.isEmpty()
                     ? see
-                    : "kube-proxy is unhealthy on %s: look at its log."
+                    : "kube-proxy is unhealthy on %s: check its log."
                         .formatted(Problem.some(unhealthy))));
   }
 

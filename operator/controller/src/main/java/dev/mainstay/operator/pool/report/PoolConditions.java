@@ -82,11 +82,11 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
             all ->
                 problem(
                     PoolReason.ADDRESSES_IN_USE,
-                    "%s, but Services still have %s. These addresses go on working. Delete the Services,"
+                    "%s, but Services still have %s. These addresses keep working. Delete the Services,"
                             .formatted(
-                                deleted ? "it is being deleted" : "spec.addresses was made smaller",
+                                deleted ? "it is being deleted" : "spec.addresses was reduced",
                                 Problem.some(all))
-                        + " or let them ask for another pool or address."));
+                        + " or have them request another pool or address."));
   }
 
   /** A node that is down holds nothing up, unless another one has to join. */
@@ -142,19 +142,21 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
           PoolReason.NO_BACKUP,
           "Fewer than two nodes can hold addresses. "
               + (state.capacity().problem().isPresent()
-                  ? "First correct what Stalled names."
+                  ? "First fix the problem in the condition Stalled."
                   : "Add a node, or repair one."));
     }
     if (state.pool().borrows()) {
       return new Line(
           Truth.UNKNOWN,
           PoolReason.NOT_OBSERVED,
-          "ControlPlaneEndpoint %s moves the address, and has this condition."
+          "ControlPlaneEndpoint %s manages the address, and reports this condition."
               .formatted(state.pool().spec().controlPlaneEndpoint()));
     }
     return worst(holding -> !holding.isWhole())
         .map(line -> new Line(Truth.FALSE, line.reason(), line.message()))
-        .orElse(new Line(Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has a backup."));
+        .orElse(
+            new Line(
+                Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has a standby node."));
   }
 
   /** The line of the first such address, with the names of its Services. */

@@ -61,7 +61,8 @@ public final class PoolStatusFactory {
   /** The last status, which says that a write was refused. */
   public static AddressPoolStatus failed(Pool pool, String error, long generation, Clock clock) {
     String text =
-        "%s: %s. This is tried again.".formatted(pool.subject(), Excerpt.cut(error, 1000, "..."));
+        "%s: %s. The operator will retry."
+            .formatted(pool.subject(), Excerpt.cut(error, 1000, "..."));
     ConditionSet conditions =
         conditions(pool, generation, clock)
             .put(ConditionType.READY, Truth.FALSE, PoolReason.RECONCILE_FAILED, text)
@@ -151,7 +152,8 @@ public final class PoolStatusFactory {
               () ->
                   Optional.of(
                       node.ready()
-                          ? "its agent does not report. If this lasts, open port %s to the node, or look at its pod:"
+                          ? ("its agent does not report. If this persists, open port %s to"
+                                      + " the node, or check its pod:")
                                   .formatted(
                                       nodes
                                           .slot()
@@ -159,7 +161,8 @@ public final class PoolStatusFactory {
                                           .orElse("of the pool"))
                               + " kubectl -n %s describe daemonset,pod -l %s=%s"
                                   .formatted(namespace, Labels.POOL, state.pool().name())
-                          : "it is not Ready. Repair it, or delete its Node if it is gone for good."));
+                          : "it is not Ready. Repair it, or delete its Node if it is"
+                              + " permanently gone."));
     }
     if (!report.get().problem().isEmpty()) {
       return Optional.of(report.get().problem());
@@ -179,7 +182,7 @@ public final class PoolStatusFactory {
             ? ipv6Lack(state, node)
                 .orElse(
                     "it has no interface for the pool's addresses. Connect it, or leave it out of spec.nodeSelector.")
-            : "it joins when all other nodes know it.");
+            : "it joins when all other nodes have it as a VRRP peer.");
   }
 
   /** What the other agents know of a node that does not report. */

@@ -45,7 +45,7 @@ public final class DirectServerSearch implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("no node's API server can be asked");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("no node's API server is reachable");
     }
   }
 

@@ -130,7 +130,7 @@ public final class Targets {
       onDisk = now;
       return true;
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept topology");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no cached topology");
       return false;
     }
   }
@@ -182,7 +182,9 @@ public final class Targets {
     } catch (IOException e) {
       LOG.atWarn()
           .addKeyValue("error", RootCause.of(e))
-          .log("topology not kept on disk; a restart without API server would know nothing");
+          .log(
+              "cannot cache the topology on disk; it would be unknown after a restart without"
+                  + " an API server");
     }
   }
 

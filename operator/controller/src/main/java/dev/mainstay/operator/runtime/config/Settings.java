@@ -160,7 +160,7 @@ public record Settings(
       String first = text("HOST_IP");
       Optional<IpAddress> address = Node.hostAddress(list("HOST_IPS"), first);
       if (address.isEmpty() && !first.isBlank()) {
-        wrong.append(" HOST_IP is no address: ").append(first).append(';');
+        wrong.append(" HOST_IP is not an IP address: ").append(first).append(';');
       }
       return address.orElse(IpAddress.of("0.0.0.0"));
     }
@@ -215,7 +215,7 @@ public record Settings(
       } catch (NumberFormatException e) {
         // Reported below, with every other mistake.
       }
-      wrong.append(' ').append(name).append(" is no port: ").append(value).append(';');
+      wrong.append(' ').append(name).append(" is not a port: ").append(value).append(';');
       return fallback;
     }
 

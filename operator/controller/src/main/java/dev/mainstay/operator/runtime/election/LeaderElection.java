@@ -110,7 +110,7 @@ public final class LeaderElection implements AutoCloseable {
     try {
       elector.release();
     } catch (KubernetesClientException e) {
-      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("lease not given back");
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("lease not released");
     }
   }
 
@@ -179,7 +179,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     private void start(Supplier<AutoCloseable> starter) {
-      LOG.info("leading: starting the reconcilers");
+      LOG.info("became leader: starting the reconcilers");
       try {
         reconcilers = starter.get();
       } catch (RuntimeException e) {
@@ -199,7 +199,7 @@ public final class LeaderElection implements AutoCloseable {
     /** Interrupts a start that is not finished. Returns when no reconciler runs any more. */
     @Override
     public void close() {
-      LOG.info("no longer leading: stopping the reconcilers");
+      LOG.info("lost leadership: stopping the reconcilers");
       start.interrupt();
       try {
         start.join();

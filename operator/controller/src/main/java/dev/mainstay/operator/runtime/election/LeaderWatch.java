@@ -136,8 +136,8 @@ public final class LeaderWatch {
   private void withdraw(KubernetesClient client, CustomResource<?, ?> resource) {
     String message =
         """
-        No replica of the operator has led for %d s, so nothing is known about now. Probably writes to \
-        the Lease %s/%s are slow or refused: check the admission webhooks and etcd's disks. For the present \
+        The operator has had no leader for %d s, so this status is unknown. Probably writes to \
+        the Lease %s/%s are slow or refused: check the admission webhooks and etcd's disks. For the current \
         state, run on a control-plane node: curl -s 127.0.0.1:%d. See docs/troubleshooting.md."""
             .formatted(
                 LeaderAbsence.LIMIT.toSeconds(),
@@ -152,7 +152,7 @@ public final class LeaderWatch {
           .addKeyValue("kind", resource.getKind())
           .addKeyValue("name", resource.getMetadata().getName())
           .addKeyValue("error", RootCause.of(e))
-          .log("no replica leads, and the status could not be set to Unknown");
+          .log("the operator has no leader, and the status could not be set to Unknown");
     }
   }
 }

@@ -28,8 +28,8 @@ public final class AotCache {
             .findFirst()
             .map(
                 argument ->
-                    "AOT cache %s does not fit the JVM's options or files and is not used: a start"
+                    "AOT cache %s does not fit the JVM's options or files and is not used: startup"
                             .formatted(argument.substring(OPTION.length()))
-                        + " takes twice the CPU time. -Xlog:aot in JDK_JAVA_OPTIONS tells why.");
+                        + " takes twice the CPU time. -Xlog:aot in JDK_JAVA_OPTIONS shows why.");
   }
 }

@@ -15,7 +15,7 @@ public final class ComponentMetrics {
   public ComponentMetrics(MeterRegistry registry) {
     up =
         MultiGauge.builder("mainstay.component.up")
-            .description("1 while the component runs on the node; not a number if it is not known.")
+            .description("1 while the component runs on the node; NaN if unknown.")
             .register(registry);
   }
 

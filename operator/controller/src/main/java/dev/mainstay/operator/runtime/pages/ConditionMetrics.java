@@ -25,12 +25,12 @@ public final class ConditionMetrics {
   public ConditionMetrics(MeterRegistry registry) {
     conditions =
         MultiGauge.builder("mainstay.condition")
-            .description("1 for the present status and reason of each condition of a resource.")
+            .description("1 for the current status and reason of each condition of a resource.")
             .register(registry);
     times =
         MultiGauge.builder("mainstay.status.timestamp")
             .baseUnit("seconds")
-            .description("When the leader last checked what the status of a resource says.")
+            .description("When the leader last confirmed the status of a resource.")
             .register(registry);
   }
 

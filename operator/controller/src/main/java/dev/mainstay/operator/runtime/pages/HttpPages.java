@@ -123,7 +123,7 @@ public final class HttpPages implements AutoCloseable {
         "/",
         exchange -> {
           if (!exchange.getRequestURI().getPath().equals("/")) {
-            send(exchange, 404, TEXT, "no such page\n");
+            send(exchange, 404, TEXT, "not found\n");
           } else if (accepted(exchange).contains("text/html")) {
             exchange.getResponseHeaders().set("Content-Security-Policy", HTML_POLICY);
             send(exchange, 200, HTML, html.get());

@@ -23,7 +23,7 @@ public final class Readiness {
     this.millisSinceStart = millisSinceStart;
     Gauge.builder("mainstay.start.to.ready", this::seconds)
         .baseUnit("seconds")
-        .description("Time from the start of the JVM until /readyz first said yes.")
+        .description("Time from the start of the JVM until /readyz first succeeded.")
         .register(registry);
   }
 

@@ -10,7 +10,7 @@ public final class ReplicaMetrics {
 
   public static void register(
       MeterRegistry registry, BooleanSupplier leading, BooleanSupplier apiReachable) {
-    flag(registry, "mainstay.leader", "1 while this replica leads.", leading);
+    flag(registry, "mainstay.leader", "1 while this replica is the leader.", leading);
     flag(
         registry,
         "mainstay.api.reachable",

@@ -54,6 +54,6 @@ public record ReplicaPage(
             node,
             now.truncatedTo(ChronoUnit.SECONDS),
             apiReachable ? "answers" : "does NOT answer",
-            leading ? ", and this replica leads" : "");
+            leading ? ", and this replica is the leader" : "");
   }
 }

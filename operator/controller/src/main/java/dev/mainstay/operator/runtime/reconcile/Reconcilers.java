@@ -95,7 +95,7 @@ public final class Reconcilers implements AutoCloseable {
     operator.start();
     if (Thread.interrupted()) {
       operator.stop();
-      throw new IllegalStateException("told to end while starting");
+      throw new IllegalStateException("interrupted during startup");
     }
     threads.open();
   }

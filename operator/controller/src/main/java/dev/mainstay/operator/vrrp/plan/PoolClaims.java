@@ -67,8 +67,9 @@ public record PoolClaims(Map<String, PoolConfig> configs) {
                     address ->
                         new Verdict.Reject(
                             EndpointReason.ADDRESS_TAKEN,
-                            ("ControlPlaneEndpoint %s: spec.virtualIPs has %s, which belongs to AddressPool"
-                                    + " %s. Choose another address, or take it out of the pool and away from its Service.")
+                            ("ControlPlaneEndpoint %s: spec.virtualIPs has %s, which"
+                                    + " belongs to AddressPool %s. Choose another address, or"
+                                    + " remove it from the pool and from its Service.")
                                 .formatted(endpoint, address, pool)))
                 .forEach(verdicts::add));
     return Verdict.strictest(verdicts);

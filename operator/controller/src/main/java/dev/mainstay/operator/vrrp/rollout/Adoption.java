@@ -45,9 +45,9 @@ public final class Adoption {
             address.getValue().stream().anyMatch(owner -> addresses(s, owner) == s.owned().size());
         String text =
             addresses(s, node) > 0 && !oneHasAll
-                ? "Virtual IP %1$s is on node %2$s, but node %3$s has another one, and keepalived can only"
-                    + " take them over on one node. Add %1$s to node %3$s as well (%4$s),"
-                    + " and it goes on by itself."
+                ? "Virtual IP %1$s is on node %2$s, but node %3$s has another one, and"
+                    + " keepalived can only take them over on one node. Add %1$s to node %3$s"
+                    + " as well (%4$s), and the rollout resumes automatically."
                 : "Virtual IP %s is on node %s already. keepalived takes it over there; node %s waits for"
                     + " that.";
         return new Wait(

@@ -49,7 +49,7 @@ final class PeerRemoval {
             ? new HandOver(leaver.get(), Cause.LEAVING)
             : new Wait(
                 EndpointReason.WAITING_FOR_KEEPALIVED,
-                "Node %s leaves, but no other node could take its virtual IP over."
+                "Node %s is being removed, but no other node can take over its virtual IP."
                     .formatted(leaver.get())));
   }
 
@@ -88,9 +88,9 @@ final class PeerRemoval {
                 down ->
                     new Wait(
                         EndpointReason.WAITING_FOR_KEEPALIVED,
-                        ("Node %1$s has another interface or address than its keepalived knows."
-                                + " That is changed when node %2$s is back: repair it, or delete its"
-                                + " Node if it is gone for good.")
+                        ("The interface or address of node %1$s differs from its"
+                                + " keepalived configuration. That is updated when node %2$s is"
+                                + " back: repair it, or delete its Node if it is permanently gone.")
                             .formatted(node, down)))
         : Optional.empty(); // it is no longer selected
   }
@@ -119,9 +119,10 @@ final class PeerRemoval {
         n ->
             new Wait(
                 EndpointReason.WAITING_FOR_KEEPALIVED,
-                "keepalived of node %1$s, which leaves, has not ended yet, so the others still know it as"
+                ("keepalived of node %1$s, which is being removed, has not stopped yet, so the"
+                            + " others still list it as")
                         .formatted(n)
-                    + " a peer. If that lasts, look at the kubelet of %1$s, or power %1$s off and delete"
+                    + " a peer. If this persists, check the kubelet of %1$s, or power %1$s off and delete"
                         .formatted(n)
                     + " its Node."));
   }

@@ -131,8 +131,7 @@ public final class Peers {
       return Optional.of(
           new Wait(
               EndpointReason.WAITING_FOR_AGENTS,
-              "Node %s does not report. Look whether the machine runs, at its vip pod, and at the"
-                      .formatted(node)
+              "Node %s does not report. Check the machine, its vip pod, and the".formatted(node)
                   + " network to its status port (docs/ports.md)."));
     }
     return s.runs(node, written)
@@ -140,9 +139,9 @@ public final class Peers {
         : Optional.of(
             new Wait(
                 EndpointReason.WAITING_FOR_KEEPALIVED,
-                "keepalived of node %1$s has not taken its configuration yet. If that lasts, look at the"
+                "keepalived of node %1$s has not loaded its configuration yet. If this persists, check the"
                         .formatted(node)
-                    + " kubelet of %1$s, which brings it, and at its disk.".formatted(node)));
+                    + " kubelet of %1$s, which delivers it, and the node's disk.".formatted(node)));
   }
 
   /** The node that starts VRRP next. */
@@ -168,7 +167,7 @@ public final class Peers {
         ? Optional.of(
             new Wait(
                 EndpointReason.WAITING_FOR_KEEPALIVED,
-                "Node %s joins when node %s is back and knows it as a peer."
+                "Node %s joins when node %s is back and lists it as a peer."
                     .formatted(joiner.get(), silent.get())))
         : Optional.of(Adoption.write(s, joiner.get()));
   }

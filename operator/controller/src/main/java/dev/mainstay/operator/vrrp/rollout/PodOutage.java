@@ -29,15 +29,15 @@ public final class PodOutage {
         "pod %s of node %s %s%s".formatted(component.text(), node, state(pod), because(pod))
             + "; "
             + (component.balances() ? "the node's other HAProxy and " : "")
-            + "the other nodes are left as they are."
+            + "the other nodes are not changed."
             + remedy(pod);
     Node seen = s.nodes().get(node);
     if (seen != null && seen.overdue().contains(component)) {
       return new Stop(
           EndpointReason.POD_NOT_READY,
           "%s: for more than two minutes, %s".formatted(s.subject(), state)
-              + " Look at the pod's log and events; correct spec or node, and it goes on by"
-              + " itself.");
+              + " Check the pod's log and events; fix the spec or the node, and the rollout"
+              + " resumes automatically.");
     }
     return new Wait(
         reason(s, component), Character.toUpperCase(state.charAt(0)) + state.substring(1));
@@ -57,9 +57,9 @@ public final class PodOutage {
 
   private static String state(Optional<Pod> pod) {
     if (pod.isEmpty()) {
-      return "is not there";
+      return "is missing";
     }
-    return pod.get().ready() ? "has not proven itself" : "is not ready";
+    return pod.get().ready() ? "is not yet confirmed healthy" : "is not ready";
   }
 
   /**
@@ -68,7 +68,7 @@ public final class PodOutage {
    */
   private static String remedy(Optional<Pod> pod) {
     return pod.filter(p -> p.trouble().contains("Address already in use")).isPresent()
-        ? " Another program of that node has the port: stop it there."
+        ? " Another program on that node uses the port: stop it there."
         : "";
   }
 

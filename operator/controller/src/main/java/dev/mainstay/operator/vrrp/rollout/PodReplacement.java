@@ -157,9 +157,9 @@ public final class PodReplacement {
   private static Step down(String node, Pod pod) {
     return new Wait(
         EndpointReason.WAITING_FOR_KEEPALIVED,
-        "Node %s is not Ready, so keepalived of node %s is not replaced: one less could take over."
+        "Node %s is not Ready, so keepalived of node %s is not replaced: that would leave one standby node fewer."
                 .formatted(node, pod.node())
-            + " Repair node %s, or delete its Node if it is gone for good.".formatted(node));
+            + " Repair node %s, or delete its Node if it is permanently gone.".formatted(node));
   }
 
   /** Waits while it is uncertain who holds an address. */

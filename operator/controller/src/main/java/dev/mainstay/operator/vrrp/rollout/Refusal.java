@@ -18,8 +18,8 @@ final class Refusal {
     String message =
         (refused.startsWith(HOLDER_NOT_HEARD) || refused.startsWith(FOREIGN_OWNER)
                 ? "node %s does not start VRRP, because %s"
-                : "keepalived on node %s refused its configuration (%s) and goes on with the last"
-                    + " good one. Nothing else is changed")
+                : "keepalived on node %s refused its configuration (%s) and keeps the last"
+                    + " valid one. Nothing else is changed")
             .formatted(node, refused);
     return new Stop(
         EndpointReason.CONFIGURATION_REFUSED,
@@ -28,19 +28,19 @@ final class Refusal {
 
   private static String remedy(String node, String refused) {
     if (refused.startsWith(HOLDER_NOT_HEARD)) {
-      return ": it would take the address as a second holder. Allow IP protocol 112 between these"
-          + " two nodes in their firewalls, and it goes on by itself.";
+      return ": it would take the address as a second holder. Allow IP protocol 112 between"
+          + " these two nodes in their firewalls, and the rollout resumes automatically.";
     }
     if (refused.startsWith(FOREIGN_OWNER)) {
-      return ". Take the address away from that machine, and it goes on by itself.";
+      return ". Remove the address from that machine, and the rollout resumes automatically.";
     }
     if (refused.contains(NO_ROOM)) {
-      return "; make room there, and it goes on by itself.";
+      return "; free up space there, and the rollout resumes automatically.";
     }
     return refused.contains(NOT_ITS_ADDRESS)
         ? "; give node %s this address again, or correct its kubelet's --node-ip if the Node names it"
                 .formatted(node)
-            + " as InternalIP, and it goes on by itself."
-        : "; report this text.";
+            + " as InternalIP, and the rollout resumes automatically."
+        : "; report this message as a bug.";
   }
 }

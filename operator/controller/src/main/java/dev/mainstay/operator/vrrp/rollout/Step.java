@@ -103,7 +103,7 @@ public sealed interface Step {
       case RestoreConfigs r -> "Restoring the deleted ConfigMap of keepalived.";
       case RemoveConfig r -> "Stopping keepalived of node " + r.node() + ".";
       case Other o -> o.text();
-      case HandOver h -> "Node %s hands its virtual IP over.".formatted(h.node());
+      case HandOver h -> "Node %s is handing over its virtual IP.".formatted(h.node());
       case Wait w -> w.message();
       case Stop s -> s.message();
       case Done d -> "";
@@ -119,7 +119,7 @@ public sealed interface Step {
         ? this
         : new Wait(
             EndpointReason.PAUSED_BY_USER,
-            "spec.paused is true, so this is not done: %s Set it to false to go on."
+            "spec.paused is true, so this step is on hold: %s Set it to false to resume."
                 .formatted(description()));
   }
 }

@@ -125,7 +125,7 @@ class PageReporterTest {
     String page = page(reporter(prober).get());
     assertThat(page)
         .contains("etcd main: QuorumLost")
-        .contains("TOLERANCE now  -1")
+        .contains("TOLERANCE -1 (voter failures")
         .contains("Healthy -> QuorumLost");
     assertThat(value("mainstay.etcd.quorum.available")).isZero();
   }

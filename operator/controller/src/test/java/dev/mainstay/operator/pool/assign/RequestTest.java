@@ -73,14 +73,14 @@ class RequestTest {
       delimiter = '|',
       textBlock =
           """
-          lb.example.com      | is no address
-          192.0.2.1/32        | is no address
-          192.0.2.1:80        | is no address
-          192.0.2.1,          | is no address
-          0.0.0.0             | asks for DHCP
+          lb.example.com      | is not an IP address
+          192.0.2.1/32        | is not an IP address
+          192.0.2.1:80        | is not an IP address
+          192.0.2.1,          | is not an IP address
+          0.0.0.0             | requests DHCP
           [2001:db8::1]       | has brackets
           2001:db8::1%eth0    | has a zone
-          2001:db8::1/64      | is no address. Write one like 2001:db8::200, without a prefix length
+          2001:db8::1/64      | is not an IP address. Write one like 2001:db8::200, without a prefix length
           ::ffff:192.0.2.1    | has an IPv4-mapped address
           fe80::1             | has the link-local address
           ff02::1             | has the multicast address

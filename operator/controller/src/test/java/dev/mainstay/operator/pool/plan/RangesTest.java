@@ -52,15 +52,15 @@ class RangesTest {
       textBlock =
           """
           ENTRIES                        | MESSAGE
-          ' '                            | is no address, range or prefix
-          lb.example.com                 | is no address, range or prefix
-          192.0.2.200-231                | is no address, range or prefix
-          192.0.2.200-                   | is no address, range or prefix
-          192.0.2.200,192.0.2.201        | is no address, range or prefix
-          192.0.2.1-192.0.2.2-192.0.2.3  | is no address, range or prefix
-          192.0.2.1-192.0.2.9/24         | is no address, range or prefix
-          192.0.2.256                    | is no address, range or prefix
-          192.0.2.0/33                   | is no address, range or prefix
+          ' '                            | is not an address, range or prefix
+          lb.example.com                 | is not an address, range or prefix
+          192.0.2.200-231                | is not an address, range or prefix
+          192.0.2.200-                   | is not an address, range or prefix
+          192.0.2.200,192.0.2.201        | is not an address, range or prefix
+          192.0.2.1-192.0.2.2-192.0.2.3  | is not an address, range or prefix
+          192.0.2.1-192.0.2.9/24         | is not an address, range or prefix
+          192.0.2.256                    | is not an address, range or prefix
+          192.0.2.0/33                   | is not an address, range or prefix
           192.0.2.010                    | without leading zeros
           192.0.2.1-192.0.2.010          | without leading zeros
           192.0.2.016/28                 | without leading zeros

@@ -106,7 +106,9 @@ class PoolConditionsTest {
     assertThat(status.conditions())
         .filteredOn(condition -> condition.type().equals("FaultTolerant"))
         .singleElement()
-        .satisfies(condition -> assertThat(condition.message()).contains("what Stalled names"));
+        .satisfies(
+            condition ->
+                assertThat(condition.message()).contains("the problem in the condition Stalled"));
   }
 
   @Test

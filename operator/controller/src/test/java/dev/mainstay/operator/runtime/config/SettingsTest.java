@@ -92,6 +92,6 @@ class SettingsTest {
     assertThatThrownBy(() -> Settings.from(env))
         .hasMessageContaining("POD_NAME is not set")
         .hasMessageContaining("MAINSTAY_ADDRESS_POOLS is neither class nor all")
-        .hasMessageContaining("MAINSTAY_HTTP_PORT is no port: 0");
+        .hasMessageContaining("MAINSTAY_HTTP_PORT is not a port: 0");
   }
 }

@@ -12,7 +12,8 @@ class ReplicaMetricsTest {
     // Given
     var registry = new SimpleMeterRegistry();
     var leading = new AtomicBoolean(true);
-    ReplicaMetrics.flag(registry, "mainstay.leader", "1 while this replica leads.", leading::get);
+    ReplicaMetrics.flag(
+        registry, "mainstay.leader", "1 while this replica is the leader.", leading::get);
 
     // When
     System.gc();
