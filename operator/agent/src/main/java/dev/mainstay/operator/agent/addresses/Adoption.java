@@ -93,7 +93,7 @@ public final class Adoption {
       actions.add(new Announce(vip.address(), vip.nic()));
       actions.add(
           new Log(
-              "this node already has %s: keeping it while keepalived takes it over on %s"
+              "this node has %s already: keeping it while keepalived takes it over on %s"
                   .formatted(vip.address().hostPrefix(), vip.nic())));
       if (!all.contains(vip)) {
         all.add(vip);

@@ -81,7 +81,7 @@ final class DeadNodeWatch {
     if (isAnotherUp()) {
       ended = true;
       machine.log(
-          "node %s does not respond: closing the connections to its API server"
+          "node %s does not answer: closing the connections to its API server"
               .formatted(backend.name()));
       loadBalancers.endConnections(backend);
     }

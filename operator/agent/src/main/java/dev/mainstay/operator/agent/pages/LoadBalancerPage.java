@@ -35,7 +35,7 @@ public record LoadBalancerPage(int port, LongSupplier millis) implements Supplie
           .write("GET /metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       return page(answer(socket.getInputStream()));
     } catch (IOException e) {
-      return Page.text(503, "this load balancer does not respond: " + e.getMessage() + "\n");
+      return Page.text(503, "this load balancer does not answer: " + e.getMessage() + "\n");
     }
   }
 

@@ -86,7 +86,7 @@ final class FaultRules {
       problems.report(
           output.ok()
               ? ""
-              : "nftables rejected the rules for a partial failure: " + output.text().strip());
+              : "nftables refuses the rules for a partial failure: " + output.text().strip());
       written.compute(family, (_, _) -> needed ? next : null);
     }
   }

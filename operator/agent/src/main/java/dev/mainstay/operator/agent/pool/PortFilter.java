@@ -77,7 +77,7 @@ final class PortFilter {
     problem =
         output.ok() || open.isEmpty()
             ? ""
-            : "nftables rejected the port filter (%s): the kernel needs nf_tables and nft_ct"
+            : "nftables refuses the port filter (%s): the kernel needs nf_tables and nft_ct"
                 .formatted(output.text().lines().findFirst().orElse(""));
   }
 

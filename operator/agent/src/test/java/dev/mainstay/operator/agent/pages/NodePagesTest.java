@@ -24,7 +24,7 @@ class NodePagesTest {
           "cp-1",
           () -> "own\n",
           () -> Page.text(200, "a\n"),
-          () -> Page.text(503, "this load balancer does not respond\n"),
+          () -> Page.text(503, "this load balancer does not answer\n"),
           asking -> Optional.of("list\n").filter(list -> asking.equals(ip("192.0.2.12"))),
           (asking, _) -> Optional.of("view\n").filter(_ -> asking.equals(ip("192.0.2.12"))));
 
@@ -36,7 +36,7 @@ class NodePagesTest {
     "/status, 200 {}, 401, 200 {}",
     "/metrics, 200 own, 401, 200 own",
     "/metrics/lb-a, 200 a, 401, 200 a",
-    "/metrics/lb-b, 503 this load balancer does not respond, 401, 503 this load balancer does not"
+    "/metrics/lb-b, 503 this load balancer does not answer, 401, 503 this load balancer does not"
         + " answer",
     "/, 404 not found, 404 not found, 404 not found",
     "/status/, 404 not found, 404 not found, 404 not found"
