@@ -54,7 +54,7 @@ class PoolPolicyTest {
         stall("NoSlot", "all 8 are in use", RANGE, PoolPolicyTest::eightPools),
         stall(
             "AddressOverlap",
-            "Take 192.0.2.100, 192.0.2.11, ",
+            "Remove 192.0.2.100, 192.0.2.11, ",
             "addresses: [192.0.2.0/24]",
             nothing),
         stall("AddressOverlap", "pod range 10.244.1.0/24", "addresses: [10.128.0.0/9]", nothing),
