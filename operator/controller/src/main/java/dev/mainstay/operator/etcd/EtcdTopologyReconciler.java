@@ -68,7 +68,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private static final Duration FIRST_ROUNDS = Duration.ofSeconds(5);
 
   private static final Duration RESYNC = Duration.ofSeconds(10);
-  private static final String STEP_FAILED = "A request of the operator failed, and is tried again:";
+  private static final String STEP_FAILED = "An operator request failed and will be retried:";
 
   private final EtcdSource source;
   private final BackupController backups;
@@ -212,7 +212,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
           EtcdReason.MALFORMED_ENDPOINT, true, summary, before, generation, paused);
     }
     if (seen.isEmpty()) {
-      String summary = "no two rounds of probes have ended yet.";
+      String summary = "waiting for the first two etcd probes.";
       return factory.nothing(EtcdReason.FIRST_PROBES, false, summary, before, generation, paused);
     }
     EtcdTopologyStatus status = factory.of(seen.get(), before, generation, paused, guard);

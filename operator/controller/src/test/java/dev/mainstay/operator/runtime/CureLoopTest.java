@@ -45,7 +45,7 @@ class CureLoopTest {
       loop.eventually(
           () ->
               assertThat(loop.versions(TOPOLOGIES, "main").toString())
-                  .contains("database is cured"));
+                  .contains("NOSPACE recovery succeeded"));
       loop.eventually(() -> assertThat(loop.events()).contains("Normal EtcdTopology Repaired"));
     }
   }

@@ -78,7 +78,7 @@ final class ChildProcess implements AutoCloseable {
           title + " did not finish within " + limit.toSeconds() + " s and was killed");
     }
     return new ProgramException(
-        title + " ended with status " + process.exitValue() + ": " + errors.summary());
+        title + " exited with status " + process.exitValue() + ": " + errors.summary());
   }
 
   @Override

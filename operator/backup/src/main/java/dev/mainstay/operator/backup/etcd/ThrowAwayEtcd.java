@@ -66,8 +66,7 @@ public final class ThrowAwayEtcd implements AutoCloseable {
             "--quota-backend-bytes=" + QUOTA_BYTES,
             "--unsafe-no-fsync",
             "--log-level=error"));
-    var server =
-        programs.start("etcd", "the throw-away etcd", serve, "", limit.multipliedBy(STEPS));
+    var server = programs.start("etcd", "the temporary etcd", serve, "", limit.multipliedBy(STEPS));
     return new ThrowAwayEtcd(server, programs, limit);
   }
 
@@ -76,7 +75,7 @@ public final class ThrowAwayEtcd implements AutoCloseable {
     long start = nanoTime.getAsLong();
     var failure =
         new ProgramException(
-            "the throw-away etcd did not listen within " + limit.toSeconds() + " s");
+            "the temporary etcd did not listen within " + limit.toSeconds() + " s");
     while (nanoTime.getAsLong() - start < limit.toNanos()) {
       if (!server.isAlive()) {
         throw server.failure();

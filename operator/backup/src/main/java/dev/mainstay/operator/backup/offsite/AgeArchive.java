@@ -111,7 +111,7 @@ final class AgeArchive {
       var digest = Digests.sha256();
       new DigestInputStream(archive, digest).transferTo(out);
       if (tar.waitFor() != 0) {
-        throw new IOException("tar ended with status " + tar.exitValue() + ": " + errors.get());
+        throw new IOException("tar exited with status " + tar.exitValue() + ": " + errors.get());
       }
       return Digests.hex(digest);
     } catch (ExecutionException e) {

@@ -49,7 +49,7 @@ record Recipients(List<String> keys) {
           throw failure(
               where
                   + "has a post-quantum key, but only X25519 keys are supported. Move key.txt"
-                  + " away, and make another key with `age-keygen -pq=false -o key.txt`.");
+                  + " away, and generate another key with `age-keygen -pq=false -o key.txt`.");
         }
         if (!isPublicKey(words.group())) {
           throw failure(where + "is not an age X25519 public key.");

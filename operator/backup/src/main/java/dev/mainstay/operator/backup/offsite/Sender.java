@@ -45,15 +45,15 @@ public final class Sender {
             case IOException io -> "The encrypted files cannot be read: " + io;
             // The text of an unknown error could contain a secret.
             case Throwable other ->
-                "Sending has failed with "
+                "The upload failed with "
                     + other.getClass().getName()
                     + ". Check the off-site Secret, and that its endpoint is an S3 store.";
-            case null -> "Sending has failed.";
+            case null -> "The upload failed.";
           });
     } catch (InterruptedException e) {
       task.cancel(true);
       Thread.currentThread().interrupt();
-      return failed("Sending was interrupted. The next backup tries again.");
+      return failed("The upload was interrupted. The next backup tries again.");
     }
   }
 

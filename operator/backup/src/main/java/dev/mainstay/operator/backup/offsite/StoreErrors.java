@@ -70,8 +70,8 @@ final class StoreErrors {
     return answer
         + switch (e.statusCode()) {
           case 401, 403 ->
-              "Check accessKey and secretKey in the Secret, and their rights to list, put, get and"
-                  + " delete objects.";
+              "Check accessKey and secretKey in the Secret, and their permissions to list, put,"
+                  + " get and delete objects.";
           case 404 ->
               code.isEmpty() || code.equals("NoSuchBucket")
                   ? "The bucket does not exist. Create it, or correct the key bucket of the Secret."
@@ -80,7 +80,7 @@ final class StoreErrors {
               "Mainstay follows no redirect. Put the bucket's own endpoint and region into the"
                   + " Secret.";
           case 429, 500, 502, 503, 504 ->
-              "It is overloaded or out of order. Check its health. The next backup tries again.";
+              "It is overloaded or unavailable. Check its health. The next backup tries again.";
           case 507 -> "It is full. Free some space there.";
           default -> "Check endpoint, bucket and region in the Secret, and the store's log.";
         };

@@ -44,7 +44,8 @@ record StoreSettings(
     var endpoint = endpoint(required(store, "endpoint"));
     var bucket = required(store, "bucket");
     if (!bucket.matches("[A-Za-z0-9][\\w.-]{0,254}")) {
-      throw invalid("bucket", "Give only the bucket's name, and put folders into the key prefix.");
+      throw invalid(
+          "bucket", "Give only the bucket's name, and put directories into the key prefix.");
     }
     var region = optional(store, "region");
     if (!region.matches("[A-Za-z0-9-]{0,63}")) {

@@ -102,7 +102,7 @@ final class Transfer {
     try {
       bucket.abortUploadsBefore(clock.instant().minus(ABANDONED_AFTER));
     } catch (SdkException e) {
-      LOG.log(Level.INFO, "Unfinished uploads stay in " + store + ": " + StoreErrors.explain(e));
+      LOG.log(Level.INFO, "Unfinished uploads remain in " + store + ": " + StoreErrors.explain(e));
     }
   }
 
@@ -150,7 +150,7 @@ final class Transfer {
       bucket.delete(name);
       return "";
     } catch (SdkException e) {
-      return " The unproven object could not be deleted. Delete it yourself.";
+      return " The unverified object could not be deleted. Delete it yourself.";
     }
   }
 
@@ -173,7 +173,7 @@ final class Transfer {
       }
     }
     if (refusal != null) {
-      LOG.log(Level.INFO, "Old objects stay in " + store + ": " + StoreErrors.explain(refusal));
+      LOG.log(Level.INFO, "Old objects remain in " + store + ": " + StoreErrors.explain(refusal));
     }
   }
 

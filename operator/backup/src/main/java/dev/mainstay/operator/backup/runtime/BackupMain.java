@@ -85,7 +85,8 @@ public final class BackupMain {
     try {
       return Messages.order(environment.getOrDefault(PodLayout.ORDER, ""));
     } catch (IOException e) {
-      throw new IOException(PodLayout.ORDER + " does not hold an order: " + e.getMessage(), e);
+      throw new IOException(
+          PodLayout.ORDER + " does not contain a backup request: " + e.getMessage(), e);
     }
   }
 

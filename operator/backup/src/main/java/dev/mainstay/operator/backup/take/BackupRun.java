@@ -73,7 +73,7 @@ public final class BackupRun {
     try {
       cleanUp();
     } catch (IOException | UncheckedIOException e) {
-      pod.log().accept("Temporary files stay until the next run: " + e);
+      pod.log().accept("Temporary files remain until the next run: " + e);
     }
     return report(failure);
   }
@@ -172,7 +172,8 @@ public final class BackupRun {
   }
 
   private BackupFailure folderFailure(IOException error) {
-    var step = "The folder " + pod.folders().hostPath() + " on " + order.node() + " cannot be used";
+    var step =
+        "The directory " + pod.folders().hostPath() + " on " + order.node() + " cannot be used";
     return DiskSpaceCheck.explain(pod, Cause.SAVE_FAILED, step, error).failure();
   }
 

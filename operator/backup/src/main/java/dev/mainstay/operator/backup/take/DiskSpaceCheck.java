@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
   private static final long MIB = 1 << 20;
   private static final String REMEDY =
-      "Deleting old backups does not make enough room. Free space there, or set the chart's value"
-          + " backup.hostPath to a folder on another disk.";
+      "Deleting old backups does not free enough space. Free space there, or set the chart's value"
+          + " backup.hostPath to a directory on another disk.";
 
   /** What was deleted for a new backup, and the time of the {@link ShortenedMark} before that. */
   record Room(List<StoredBackup> deleted, @Nullable Instant markBefore) {}
@@ -35,7 +35,7 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
           scratch,
           scratch.neededForBackup(databaseBytes, List.of()),
           databaseBytes,
-          "the pod's scratch folder",
+          "the pod's scratch directory",
           "Free space on the kubelet's disk.");
     }
     var stored = folder.stored();

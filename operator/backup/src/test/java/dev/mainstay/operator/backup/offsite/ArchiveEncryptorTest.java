@@ -248,7 +248,7 @@ class ArchiveEncryptorTest {
 
     // When, Then
     assertThatThrownBy(() -> AgeArchive.write(node.backups, List.of("gone"), recipients, target))
-        .hasMessageContainingAll("tar ended with status 2", "gone");
+        .hasMessageContainingAll("tar exited with status 2", "gone");
     assertThat(node.outbox).isEmptyDirectory();
   }
 

@@ -53,7 +53,7 @@ class SenderFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"403, AccessDenied, their rights", "503, SlowDown, overloaded"})
+  @CsvSource({"403, AccessDenied, their permissions", "503, SlowDown, overloaded"})
   void refusalIsNamed(int status, String code, String remedy) {
     // Given
     store.on(PUT_BACKUP, FakeStore.error(status, code));

@@ -49,7 +49,7 @@ class BackupChoiceTest {
 
     // When, then
     assertThat(node.restore("now").refused()).contains("Checking " + Cluster.BACKUP);
-    assertThat(node.restore("now", LATER).refused()).contains("in the future", "To go on");
+    assertThat(node.restore("now", LATER).refused()).contains("in the future", "To continue");
     describe(Cluster.BACKUP, "time=2998-01-01T00:00:00Z");
     assertThat(node.restore("now").refused()).contains("Check this node's clock");
   }
@@ -67,7 +67,7 @@ class BackupChoiceTest {
 
     // When, then
     assertThat(node.restore("now").refused()).as(situation).contains(answer);
-    assertThat(node.restore("now", LATER).refused()).contains("To go on");
+    assertThat(node.restore("now", LATER).refused()).contains("To continue");
   }
 
   @Test
@@ -100,7 +100,7 @@ class BackupChoiceTest {
     Files.writeString(node.backups().resolve("backups.path"), other + "\n");
 
     // When, then
-    assertThat(node.restore("now").refused()).contains("Checking " + LATER, "To go on");
+    assertThat(node.restore("now").refused()).contains("Checking " + LATER, "To continue");
   }
 
   private void describe(String backup, String... lines) throws Exception {

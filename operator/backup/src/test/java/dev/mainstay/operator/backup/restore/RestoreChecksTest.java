@@ -145,7 +145,7 @@ class RestoreChecksTest {
     node.shim("df", "#!/bin/sh\necho header; echo disk 9000 8000 1000 89% /\n");
 
     // When, then
-    assertRefused("Make room", "now", "--yes");
+    assertRefused("Free some space", "now", "--yes");
   }
 
   @Test

@@ -59,7 +59,7 @@ class BackupRunFaultsTest {
       node.onSave("real \"$@\"; truncate --size=" + size + " \"$3\"");
 
       // When, Then
-      assertFails(Cause.RESTORE_FAILED, "etcdutl snapshot restore ended with status");
+      assertFails(Cause.RESTORE_FAILED, "etcdutl snapshot restore exited with status");
     }
   }
 
@@ -146,7 +146,7 @@ class BackupRunFaultsTest {
     // Given
     node.disks = path -> new DiskSpace(path.equals(node.scratch) ? 2L << 30 : 3L << 30, 4L << 30);
     // When, Then
-    assertFails(Cause.DISK_FULL, "scratch folder on cp-1 has 2048 MiB free");
+    assertFails(Cause.DISK_FULL, "scratch directory on cp-1 has 2048 MiB free");
   }
 
   @Test

@@ -94,7 +94,7 @@ class HistoryTest extends WithLiveEtcd {
     node.disks = path -> path.equals(node.scratch) ? new DiskSpace(0, PERCENT) : own.of(path);
 
     // When, Then
-    assertThat(node.take(order(8, 0, false)).failure().message()).contains("scratch folder");
+    assertThat(node.take(order(8, 0, false)).failure().message()).contains("scratch directory");
     assertThat(names()).isEqualTo(old);
   }
 

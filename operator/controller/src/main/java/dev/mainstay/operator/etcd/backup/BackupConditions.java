@@ -96,7 +96,7 @@ public record BackupConditions(Line current, Line restorable) {
             .max(Comparator.comparing(backup -> Times.past(backup.time(), plan.now())))
             .map(
                 b ->
-                    "The newest on a ready node is from %s, on node %s."
+                    "The newest backup on a ready node is from %s, on node %s."
                         .formatted(b.time(), b.node()))
             .orElse("No ready node has one.");
     return " The newest backup cannot be reached: node %s is not ready, and there is no off-site copy. %s"
@@ -107,12 +107,12 @@ public record BackupConditions(Line current, Line restorable) {
     BackupStatus status = plan.status();
     Backup last = status.last();
     Failure failure = status.failure();
-    String newest = last == null ? "There is no proven backup yet." : describe(last);
+    String newest = last == null ? "There is no verified backup yet." : describe(last);
     if (failure != null) {
       return new Line(Truth.FALSE, reason(failure), failure.message() + " " + newest);
     }
     String waiting =
-        plan.obstacle().map(why -> " No backup is taken now, because " + why + ".").orElse("");
+        plan.obstacle().map(why -> " Backups are suspended because " + why + ".").orElse("");
     if (last == null) {
       return new Line(Truth.UNKNOWN, EtcdReason.NEVER_RUN, newest + waiting);
     }
@@ -122,8 +122,9 @@ public record BackupConditions(Line current, Line restorable) {
           !waiting.isEmpty()
               ? waiting
               : plan.cluster().voterMissing()
-                  ? " While a voter is missing, there is one backup an hour. Bring it back."
-                  : " If no new one follows within minutes, check the clocks of the nodes.";
+                  ? " While a voter is missing, backups run only once an hour. Bring the voter"
+                      + " back."
+                  : " If no new backup follows within minutes, check the clocks of the nodes.";
       return new Line(Truth.FALSE, EtcdReason.OVERDUE, newest + cause);
     }
     // A short history leaves it True, because scripts wait for that after they request a backup.
@@ -166,12 +167,13 @@ public record BackupConditions(Line current, Line restorable) {
       return new Line(
           Truth.FALSE,
           EtcdReason.MEMBERS_DIFFER,
-          "The members %s had different data at the same revision, so one may be corrupt. Copy the older backups away, and see docs/alerts.md#mainstayetcdcorrupt."
+          ("The members %s had different data at the same revision, so one may be corrupt. Copy the"
+                  + " older backups to a safe place, and see docs/alerts.md#mainstayetcdcorrupt.")
               .formatted(String.join(" and ", comparison.differing())));
     }
     Backup last = status.last();
     if (last == null) {
-      return new Line(Truth.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No backup was restored yet.");
+      return new Line(Truth.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No test restore has run yet.");
     }
     String proof =
         "%s passed a test restore in %d ms. It has the %d keys of the live cluster, and the %d values that were compared are the same."
@@ -180,12 +182,12 @@ public record BackupConditions(Line current, Line restorable) {
         ? new Line(
             Truth.UNKNOWN,
             EtcdReason.PROOF_STALE,
-            "No backup was proven for a day. See BackupCurrent.")
+            "No backup has been verified for a day. See BackupCurrent.")
         : new Line(Truth.TRUE, EtcdReason.PROVEN, proof);
   }
 
   private static String describe(Backup last) {
-    return "The newest proven backup is from %s, on node %s.".formatted(last.time(), last.node());
+    return "The newest verified backup is from %s, on node %s.".formatted(last.time(), last.node());
   }
 
   /** The reason of a failure in the status. */

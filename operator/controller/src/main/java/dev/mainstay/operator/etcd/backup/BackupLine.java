@@ -16,7 +16,7 @@ public final class BackupLine {
     var line =
         new StringBuilder(
             last == null
-                ? "none is proven yet."
+                ? "no verified backup yet."
                 : "%s on %s in %s, test restore in %d ms."
                     .formatted(last.time(), last.node(), status.folder(), last.restoreMillis()));
     if (status.oldestTime() != null) {

@@ -32,7 +32,7 @@ public final class BackupMetrics {
     this.registry = registry;
     single(
         "last.success.timestamp.seconds",
-        "When the newest proven backup was taken; 0 if there is none",
+        "When the newest verified backup was taken; 0 if there is none",
         s -> seconds(last(s).map(Backup::time)));
     single(
         "offsite.timestamp.seconds",
@@ -41,20 +41,20 @@ public final class BackupMetrics {
     single("interval.seconds", "Time between two backups", s -> s.intervalMinutes() * 60.0);
     single(
         "size.bytes",
-        "Size of the newest proven backup",
+        "Size of the newest verified backup",
         s -> last(s).map(Backup::bytes).orElse(0L));
     add("duration.seconds", "How long a phase of the newest backup took", BackupMetrics::durations);
     add(
         "failures",
-        "Failures in a row",
+        "Consecutive failures",
         s -> List.of(failures("node", s.failure()), failures("offsite", s.offsiteFailure())));
     add(
         "copies",
-        "Proven backups on a node",
+        "Verified backups on a node",
         s -> s.nodes().stream().<Row<?>>map(BackupMetrics::copies).toList());
     add(
         "history.shortened",
-        "1 if lack of space has cost a node a backup within the last day",
+        "1 if a node deleted a backup for lack of space within the last day",
         s -> s.nodes().stream().<Row<?>>map(BackupMetrics::shortened).toList());
   }
 

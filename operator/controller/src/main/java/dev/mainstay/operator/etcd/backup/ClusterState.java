@@ -38,7 +38,7 @@ public record ClusterState(
   /** Without a current observation of etcd. */
   public static final ClusterState UNKNOWN =
       new ClusterState(
-          "", List.of(), List.of(), List.of(), Set.of(), List.of(), "etcd is not observed", false);
+          "", List.of(), List.of(), List.of(), Set.of(), List.of(), "etcd is not monitored", false);
 
   /** {@code all}: the Nodes of the cluster; asked only for an external etcd. */
   public static ClusterState of(
@@ -72,10 +72,10 @@ public record ClusterState(
 
   private static @Nullable String obstacle(Assessment latest) {
     if (!latest.quorate()) {
-      return "no quorum of etcd is proven";
+      return "etcd's quorum is not confirmed";
     }
     if (latest.clusterIds().size() > 1 || latest.membership().differing()) {
-      return "the members do not agree on who belongs to the cluster";
+      return "the members disagree on the cluster's membership";
     }
     // New backups would push out the last ones with good data.
     return latest.alarmed(Alarm.Kind.CORRUPT) ? "etcd reports corrupt data" : null;

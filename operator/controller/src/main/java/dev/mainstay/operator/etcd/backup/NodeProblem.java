@@ -40,9 +40,9 @@ public record NodeProblem(
 
   /** For the condition, the Event and the status page. */
   public static String shortenedMessage(List<String> nodes) {
-    return ("Lack of space has shortened the backup history on %s. Free space there, or set"
-            + " the chart's value backup.hostPath to a folder on"
-            + " another disk. See docs/alerts.md#mainstayetcdbackuphistoryshortened.")
+    return ("Lack of space has shortened the backup history on %s. Free space there, or set the"
+            + " chart's value backup.hostPath to a directory on another disk. See"
+            + " docs/alerts.md#mainstayetcdbackuphistoryshortened.")
         .formatted(Excerpt.cut(String.join(", ", nodes), 253));
   }
 

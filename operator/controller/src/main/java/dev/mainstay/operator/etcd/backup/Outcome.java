@@ -59,6 +59,6 @@ public record Outcome(
     }
     return sent.failure() != null || sent.backup() != null
         ? Problem.of(sent.failure())
-        : new Problem(EtcdReason.OFFSITE_FAILED, "there was no proven backup to send.");
+        : new Problem(EtcdReason.OFFSITE_FAILED, "there was no verified backup to send.");
   }
 }

@@ -131,7 +131,7 @@ public record PodReader(ObjectMapper json) {
   private static Optional<String> trouble(PodStatus status, List<ContainerStatus> containers) {
     boolean ended = "Failed".equals(status.getPhase()) || "Succeeded".equals(status.getPhase());
     if (ended && status.getMessage() != null) {
-      return Optional.of("the kubelet has ended the pod: " + status.getMessage());
+      return Optional.of("the kubelet terminated the pod: " + status.getMessage());
     }
     for (ContainerStatus container : containers) {
       var waiting = container.getState().getWaiting();
@@ -148,7 +148,7 @@ public record PodReader(ObjectMapper json) {
                 .filter(line -> !line.startsWith(JVM_NOTE))
                 .toList();
         return Optional.of(
-            "the container %s has ended with status %d (%s). %s"
+            "the container %s exited with status %d (%s). %s"
                 .formatted(
                     container.getName(),
                     end.getExitCode(),
@@ -157,7 +157,7 @@ public record PodReader(ObjectMapper json) {
                 .strip());
       }
     }
-    return ended ? Optional.of("the pod has ended without a result.") : Optional.empty();
+    return ended ? Optional.of("the pod terminated without a result.") : Optional.empty();
   }
 
   private <T> @Nullable T result(List<ContainerStatus> containers, String name, Class<T> type) {

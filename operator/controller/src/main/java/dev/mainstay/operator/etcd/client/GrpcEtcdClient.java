@@ -97,7 +97,7 @@ public final class GrpcEtcdClient implements EtcdClient {
       LOG.atWarn()
           .addKeyValue("error", message)
           .log(
-              "changed certificate files of etcd cannot be used; the earlier ones are, until they"
+              "cannot load the changed etcd certificate files; using the previous ones until they"
                   + " expire");
     }
   }
@@ -255,7 +255,7 @@ public final class GrpcEtcdClient implements EtcdClient {
   private static void requireMember(ResponseHeader header) throws EtcdCallException {
     if (header.getMemberId() == 0) {
       throw new EtcdCallException(
-          Failure.ERROR, "the answer names no member: not an etcd server", null);
+          Failure.ERROR, "the response has no member ID: not an etcd server", null);
     }
   }
 }

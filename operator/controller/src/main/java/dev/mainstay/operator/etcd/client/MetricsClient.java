@@ -79,14 +79,14 @@ final class MetricsClient implements AutoCloseable {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).body();
     } catch (TimeoutException e) {
       answer.cancel(true);
-      throw new EtcdCallException(Failure.TIMEOUT, "no metrics in time", e);
+      throw new EtcdCallException(Failure.TIMEOUT, "the metrics request timed out", e);
     } catch (ExecutionException e) {
       String why = e.getCause() == null ? e.toString() : e.getCause().toString();
       throw new EtcdCallException(Failure.UNREACHABLE, why, e);
     } catch (InterruptedException e) {
       answer.cancel(true);
       Thread.currentThread().interrupt();
-      throw new EtcdCallException(Failure.UNREACHABLE, "broken off", e);
+      throw new EtcdCallException(Failure.UNREACHABLE, "interrupted", e);
     }
   }
 
@@ -135,7 +135,7 @@ final class MetricsClient implements AutoCloseable {
       if (status == 200) {
         to.request(1);
       } else {
-        refuse(to, "the answer to /metrics is HTTP status " + status);
+        refuse(to, "/metrics returned HTTP status " + status);
       }
     }
 

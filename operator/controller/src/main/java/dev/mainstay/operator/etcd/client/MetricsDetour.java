@@ -8,7 +8,7 @@ public interface MetricsDetour {
   /** Only the client port is asked. */
   MetricsDetour NONE =
       (member, host, node) -> {
-        throw new EtcdCallException(Failure.UNREACHABLE, "no other port is asked", null);
+        throw new EtcdCallException(Failure.UNREACHABLE, "no fallback port is configured", null);
       };
 
   /**

@@ -76,7 +76,7 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
         if (page.memberId() == member) {
           return page;
         }
-        problems.add(request.uri() + ": the metrics are those of another member");
+        problems.add(request.uri() + ": the metrics belong to another member");
       } catch (EtcdCallException e) {
         problems.add(request.uri() + ": " + e.getMessage());
       }

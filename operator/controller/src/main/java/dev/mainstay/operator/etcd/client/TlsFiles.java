@@ -58,7 +58,7 @@ public record TlsFiles(
         "client.crt",
         "client.key",
         folder.toString(),
-        "Look at the log of the container etcd-certificates, and at the chart's value"
+        "Check the log of the container etcd-certificates, and the chart's value"
             + " etcd.certificates.");
   }
 
@@ -74,7 +74,8 @@ public record TlsFiles(
         "tls.key",
         "Secret " + namespace + "/" + name,
         "It needs ca.crt (etcd's CA), tls.crt and tls.key (a client certificate and its key), and"
-            + " the chart's value etcd.secrets must name it. A change is seen within two minutes.");
+            + " the chart's value etcd.secrets must name it. Changes take effect within two"
+            + " minutes.");
   }
 
   /**
@@ -134,9 +135,9 @@ public record TlsFiles(
     String remedy =
         problem.endsWith("permission denied")
             ? "Set the chart's value etcd.certificates.anyOwner to true. If it is, SELinux or"
-                + " AppArmor on that node refuses the container etcd-certificates. For SELinux,"
+                + " AppArmor on that node blocks the container etcd-certificates. For SELinux,"
                 + " set seLinuxType to spc_t."
-            : "Name the folder and the files in the chart's value etcd.certificates:"
+            : "Set the directory and the files in the chart's value etcd.certificates:"
                 + " docs/distributions.md.";
     return new EtcdCallException(
         Failure.CREDENTIALS_MISSING, "cannot read " + problem + ". " + remedy, cause);

@@ -29,7 +29,7 @@ public record MalformedEndpoints(String message, boolean all) {
             .mapToObj(i -> "spec.external.endpoints[%d].url %s".formatted(i, urls.get(i)))
             .toList();
     String message =
-        ("No valid address is in %s, so etcd is not asked there. Write a URL such as"
+        ("No valid address is in %s, so etcd is not probed there. Use a URL such as"
                 + " https://[2001:db8::21]:2379.")
             .formatted(String.join(" and ", fields));
     return fields.isEmpty()

@@ -133,7 +133,7 @@ public final class DrainPlanner {
     if (node == null || !node.state().uid().equals(held.nodeUID())) {
       report.returned(held.node(), "its Node was deleted");
     } else if (!nodes.contains(node)) {
-      report.returned(held.node(), "it needs no guard any more");
+      report.returned(held.node(), "it no longer needs a guard pod");
     } else if (!node.guarded()) {
       // Its member may win an election before the node is switched off.
       if (node.gone() && !facts.paused() && mustHandOver(node.name())) {
@@ -144,7 +144,7 @@ public final class DrainPlanner {
       }
       return at(held, Permit.RELEASED);
     } else if (held.step().equals(Permit.RELEASED)) {
-      report.returned(held.node(), "it has its guard again");
+      report.returned(held.node(), "its guard pod is back");
     } else if (!node.draining()) {
       report.returned(held.node(), "it was uncordoned before its drain ended");
     } else {
@@ -175,7 +175,7 @@ public final class DrainPlanner {
     if (!safe) {
       // A single round may have met our own move of the leader or of an address.
       if (safety.isAfter(timers.run(Kind.UNSAFE, name))) {
-        report.returned(name, "its loss is no longer safe");
+        report.returned(name, "taking it down is no longer safe");
         return null;
       }
       report.unsafe(name);

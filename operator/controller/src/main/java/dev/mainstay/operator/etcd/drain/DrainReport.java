@@ -27,7 +27,8 @@ public final class DrainReport {
   public static final GuardStatus INITIAL =
       inactive(
           DrainReason.SAFETY_UNKNOWN,
-          "No node has a guard yet, because it is not known which may be taken down. See the condition DisruptionAllowed.");
+          "No node has a guard pod yet, because it is not known which nodes may be taken down. See"
+              + " the condition DisruptionAllowed.");
 
   private final DrainFacts facts;
   private final List<GuardedNode> nodes;
@@ -60,7 +61,10 @@ public final class DrainReport {
   }
 
   void checking(String node) {
-    waits(node, DrainReason.CHECKING, "The next round of probes has to confirm that it is safe.");
+    waits(
+        node,
+        DrainReason.CHECKING,
+        "Waiting for the next etcd probe to confirm that the drain is safe.");
   }
 
   void paused(String node) {
@@ -89,7 +93,8 @@ public final class DrainReport {
         DrainReason.MOVING_LEADER,
         next.map(f -> "etcd's leadership is moving to %s.".formatted(f.title()))
                 .orElse(
-                    "It leads etcd, and no other voter keeps up: check their disks and network.")
+                    "It is the etcd leader, and no other voter is caught up: check their disks and"
+                        + " network.")
             + (error == null ? "" : " The last attempt failed: %s.".formatted(error.message())));
   }
 
@@ -98,14 +103,14 @@ public final class DrainReport {
         node,
         DrainReason.MOVING_TRAFFIC,
         causes.isEmpty()
-            ? "Connections and virtual IPs are leaving it."
+            ? "Connections and virtual IPs are moving to other nodes."
             : String.join(" ", causes));
   }
 
   private void waits(String node, Reason reason, String cause) {
     String message =
         withEscape(
-            "The drain of %s waits. %s".formatted(node, cause),
+            "The drain of %s is waiting. %s".formatted(node, cause),
             facts.namespace(),
             Role.GUARD.podName(node));
     waiting.add(new Waiting(node, facts.drainingSince(node), reason.text(), message));
@@ -117,9 +122,7 @@ public final class DrainReport {
   }
 
   private static String withEscape(String text, String namespace, String pod) {
-    String escape =
-        " To let the drain through unchecked: kubectl -n %s delete pod %s"
-            .formatted(namespace, pod);
+    String escape = " To bypass the checks: kubectl -n %s delete pod %s".formatted(namespace, pod);
     return Excerpt.cut(text, MAX_MESSAGE - escape.length()) + escape;
   }
 
@@ -128,7 +131,7 @@ public final class DrainReport {
         new Notice(
             false,
             DrainReason.PERMIT_GRANTED,
-            node + " has the permit, because it is being drained and its loss is safe."));
+            node + " has the permit, because it is being drained and can safely be taken down."));
   }
 
   void returned(String node, String cause) {
@@ -142,7 +145,7 @@ public final class DrainReport {
   /** A drain that has ended cannot be taken back, so a warning is all that is left. */
   void noLongerSafe(String node) {
     warning =
-        "%s is drained, but may no longer be down: keep it running, or start it. %s"
+        "%s is drained, but taking it down is no longer safe: keep it running, or start it. %s"
             .formatted(node, facts.safety().of(node).message());
     if (!facts.before().reason().equals(DrainReason.NO_LONGER_SAFE.text())) {
       events.add(new Notice(true, DrainReason.NO_LONGER_SAFE, warning));
@@ -155,7 +158,7 @@ public final class DrainReport {
             true,
             DrainReason.GUARD_LOST,
             node
-                + " is cordoned and has lost its guard pod. It counts as switched off until you uncordon it."));
+                + " is cordoned and has lost its guard pod. It counts as down until you uncordon it."));
   }
 
   /** The Events for a release after all steps. */
@@ -167,7 +170,8 @@ public final class DrainReport {
               true,
               DrainReason.STEP_SKIPPED,
               node
-                  + " still leads etcd, because etcd denies the move. Give the user of Mainstay's client certificate the role root."));
+                  + " is still the etcd leader, because etcd denies the leadership transfer. Give"
+                  + " the user of Mainstay's client certificate the role root."));
     }
     facts
         .traffic()
@@ -182,12 +186,13 @@ public final class DrainReport {
         new Notice(
             false,
             DrainReason.NODE_RELEASED,
-            "The cluster already works without %s, so its drain can end. Uncordon it when it is repaired."
+            ("The cluster already works without %s, so its drain can complete. Uncordon it when it"
+                    + " is repaired.")
                 .formatted(node)));
   }
 
   private static String mayGo(String node) {
-    return "The drain of %s can end. Uncordon it when it is back; other drains wait until then."
+    return "The drain of %s can complete. Uncordon it when it is back; other drains wait until then."
         .formatted(node);
   }
 
@@ -200,12 +205,13 @@ public final class DrainReport {
       return tooFewNodes
           ? inactive(
               DrainReason.NOTHING_TO_GUARD,
-              "No node has a guard, because fewer than two run etcd or belong to a ControlPlaneEndpoint.")
+              "No node has a guard pod, because fewer than two run etcd or belong to a"
+                  + " ControlPlaneEndpoint.")
           : INITIAL;
     }
     List<String> unguarded = names(node -> !node.guarded());
     DrainReason reason = DrainReason.GUARDED;
-    String message = "Every node has its guard.";
+    String message = "Every node has a guard pod.";
     if (!warning.isEmpty()) {
       reason = DrainReason.NO_LONGER_SAFE;
       message = warning;
@@ -217,7 +223,7 @@ public final class DrainReport {
       message = mayGo(permit.node());
     } else if (!unguarded.isEmpty()) {
       reason = DrainReason.NODES_UNGUARDED;
-      message = "Nothing holds back a drain of %s.".formatted(String.join(", ", unguarded));
+      message = "Nothing blocks a drain of %s.".formatted(String.join(", ", unguarded));
     }
     // The message comes last, because it may end with a command.
     String notes = notes(permit, gone);
@@ -242,19 +248,19 @@ public final class DrainReport {
     return note(
             "The guard pod does not run on ",
             names(node -> !node.guarded() && !node.state().cordoned()),
-            "if that lasts, describe it in namespace " + facts.namespace())
+            "if this persists, describe the pod in namespace " + facts.namespace())
         + note(
-            "No new guard is created on ",
+            "No new guard pod is created on ",
             names(node -> node.gone() && (permit == null || !permit.node().equals(node.name()))),
-            "a cordoned node without one counts as switched off until you uncordon it")
+            "a cordoned node without one counts as down until you uncordon it")
         + note(
             "etcd still runs on the deleted Node ",
             gone.stream().map(Gone::node).filter(name -> facts.node(name).isEmpty()).toList(),
-            "it counts as switched off, so remove its member")
+            "it counts as down, so remove its member")
         + note(
             "No drain was seen after the cordon of ",
             names(node -> node.state().cordoned() && node.guarded() && !node.draining()),
-            "if one waits, run kubectl drain again");
+            "if a drain is waiting, run kubectl drain again");
   }
 
   private static String note(String fact, List<String> names, String remedy) {

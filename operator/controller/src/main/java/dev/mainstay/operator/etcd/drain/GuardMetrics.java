@@ -29,7 +29,7 @@ public final class GuardMetrics {
             .register(registry);
     waiting =
         MultiGauge.builder("mainstay.etcd.drain.waiting.timestamp.seconds")
-            .description("Since when the drain of a node has been waiting")
+            .description("When the drain of a node began to wait")
             .register(registry);
   }
 

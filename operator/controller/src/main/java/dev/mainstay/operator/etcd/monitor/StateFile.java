@@ -66,7 +66,7 @@ public final class StateFile {
       all.values().removeIf(k -> k == null || k.membership() == null || k.history() == null);
       return all;
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept member list of etcd");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no saved etcd member list");
       return new HashMap<>();
     }
   }
@@ -110,7 +110,9 @@ public final class StateFile {
       } catch (IOException e) {
         LOG.atWarn()
             .addKeyValue("error", RootCause.of(e))
-            .log("member list of etcd not kept on disk; a restart without API server forgets it");
+            .log(
+                "cannot save the etcd member list to disk; it is lost on a restart without an API"
+                    + " server");
       }
     }
   }

@@ -135,7 +135,7 @@ public final class EtcdProber implements AutoCloseable {
           // A failed round must not end the loop. If all rounds fail, the observation becomes
           // stale.
           if (!closed) { // close() interrupts the running round
-            LOG.atError().setCause(e).log("round of etcd probes broke off");
+            LOG.atError().setCause(e).log("etcd probe aborted");
           }
         }
         Duration spent = Duration.ofNanos(nanos.getAsLong() - start);
@@ -245,7 +245,7 @@ public final class EtcdProber implements AutoCloseable {
       return new Answer(host, null, null, null, Failure.TIMEOUT, "no answer in time");
     } catch (ExecutionException e) {
       return new Answer(
-          host, null, null, null, Failure.ERROR, "the probe broke off: " + e.getMessage());
+          host, null, null, null, Failure.ERROR, "the probe was aborted: " + e.getMessage());
     }
   }
 

@@ -36,7 +36,7 @@ record MemberProbe(
         .filter(known -> known.host().equals(host))
         .filter(known -> worksAs(known.status(), url, brief))
         .findFirst()
-        .orElse(new Answer(host, null, null, null, Failure.ERROR, "not as before"));
+        .orElse(new Answer(host, null, null, null, Failure.ERROR, "previous status not confirmed"));
   }
 
   private boolean worksAs(@Nullable MemberStatus known, URI url, Duration limit) {

@@ -192,7 +192,9 @@ final class MetricsReader {
           LOG.atInfo()
               .addKeyValue("member", Member.hex(member))
               .addKeyValue("error", RootCause.of(e))
-              .log("metrics of an etcd member cannot be read; its links and times are not known");
+              .log(
+                  "metrics of an etcd member cannot be read; its peer connections and latencies"
+                      + " are unknown");
         }
       } finally {
         running = false;
@@ -221,7 +223,7 @@ final class MetricsReader {
               ? detour.read(member, target.host(), target.node())
               : client.metrics(target.url(), times.metricsInterval().dividedBy(3));
       if (page.memberId() != member) {
-        throw new EtcdCallException(Failure.ERROR, "the metrics are those of another member", null);
+        throw new EtcdCallException(Failure.ERROR, "the metrics belong to another member", null);
       }
       return page;
     }

@@ -56,7 +56,7 @@ public record Assessment(
           Obstacle.NOT_PROBED,
           false,
           0,
-          "no round of probes has finished yet");
+          "no etcd probe has completed yet");
 
   public Assessment {
     findings = List.copyOf(findings);

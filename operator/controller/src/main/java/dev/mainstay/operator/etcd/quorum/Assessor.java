@@ -145,13 +145,13 @@ final class Assessor {
       Health health = anyProof ? Health.Isolated : Health.NoLeader;
       String message =
           anyProof
-              ? "answers, but knows no leader while other members have one: check the network"
+              ? "answers, but has no leader while other members have one: check the network"
                   + " between the nodes, port 2380"
-              : "answers, but knows no leader";
+              : "answers, but has no leader";
       Vote vote = leaderlessForHold.test(member.id()) ? Vote.OUT : Vote.UNKNOWN;
       return new Finding(member, node, role, health, vote, status, message);
     }
-    String message = "answers and knows a leader, but the read failed: " + answer.detail();
+    String message = "answers and has a leader, but the read failed: " + answer.detail();
     return new Finding(member, node, role, Health.ReadFailed, Vote.UNKNOWN, status, message);
   }
 
@@ -166,7 +166,7 @@ final class Assessor {
     }
     String message =
         answer == null
-            ? "no address to ask: its node is unknown"
+            ? "no address to probe: its node is unknown"
             : "no answer from " + answer.host() + ": " + answer.detail();
     Vote vote =
         member.learner() ? Vote.NONE : witnessedDown(node, answer) ? Vote.OUT : Vote.UNKNOWN;

@@ -24,7 +24,7 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
 
   private String contested() {
     return membership.contested()
-        ? "the members tell different member lists, and none has a majority behind it"
+        ? "the members report different member lists, and no list has a majority"
         : "";
   }
 
@@ -46,8 +46,9 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
                 ". Mainstay excludes the API server of %s. %s"
                     .formatted(String.join(", ", nodes), ExcludedNodes.ADVICE))
         .orElse(
-            ". Stop writing clients and find out which member was re-initialised; an address that"
-                + " was never a member here has to leave spec.external.endpoints.");
+            ". Stop all clients that write, and find out which member was re-initialised; an"
+                + " address that was never a member here must be removed from"
+                + " spec.external.endpoints.");
   }
 
   private Obstacle unproven() {
@@ -71,7 +72,7 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
       return round.credentialProblem();
     }
     if (round.answers().isEmpty()) {
-      return "no node matches the selector, so there is no address to ask";
+      return "no node matches the selector, so there is no address to probe";
     }
     if (unproven() == Obstacle.NO_MEMBERS_LISTED) {
       return round.answers().stream()
@@ -92,6 +93,6 @@ record Diagnosis(Round round, Membership membership, boolean quorate) {
         + (unproven() == Obstacle.CREDENTIALS_REJECTED
             ? ". Compare ca.crt and the client certificate with etcd's CA, and the dates and addresses"
                 + " of the members' certificates"
-            : ". Look whether etcd runs there, and whether its client port is open from here");
+            : ". Check that etcd runs there, and that its client port is reachable from this node");
   }
 }

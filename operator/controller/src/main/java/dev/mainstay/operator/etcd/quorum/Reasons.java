@@ -45,11 +45,11 @@ public final class Reasons {
                       .collect(Collectors.joining(", "))
                   + "; "
                   + seen.detail();
-          case QuorumLost -> "a majority of the voters is out. " + problems(findings);
+          case QuorumLost -> "a majority of the voters is unavailable. " + problems(findings);
           case Unknown ->
               seen.obstacle() == Obstacle.NONE
-                  ? "not confirmed by two rounds yet"
-                  : "not proven: " + seen.detail();
+                  ? "not yet confirmed by two probes"
+                  : "not confirmed: " + seen.detail();
           case ReadOnly ->
               "the space quota of etcd is used up (alarm NOSPACE) and writes are refused. The status page has the steps.";
           case AtRisk ->
@@ -60,7 +60,7 @@ public final class Reasons {
           case Degraded -> problems(findings) + others(concerns, findings);
           // A member may be missing already, because a worse state has a hold time.
           case Healthy ->
-              problems(findings).isEmpty() ? "all voters take part." : problems(findings);
+              problems(findings).isEmpty() ? "all voters participate." : problems(findings);
         };
     return Excerpt.cut(text.strip(), MAX);
   }
@@ -78,7 +78,7 @@ public final class Reasons {
         .map(
             a ->
                 a.memberId() == 0
-                    ? "etcd reports corrupted data and cannot tell of which member (alarm CORRUPT). "
+                    ? "etcd reports corrupted data without identifying the member (alarm CORRUPT). "
                     : "member %s has corrupted data (alarm CORRUPT). "
                         .formatted(Member.hex(a.memberId())))
         .collect(Collectors.joining());
@@ -89,8 +89,8 @@ public final class Reasons {
       return "";
     }
     return switch (voters(findings)) {
-      case 1 -> "A single member survives no failure: use three control-plane nodes. ";
-      case 2 -> "Two members survive no failure, which is worse than one: use three. ";
+      case 1 -> "A single member tolerates no failure: use three control-plane nodes. ";
+      case 2 -> "Two members tolerate no failure, which is worse than one: use three. ";
       default -> "";
     };
   }
@@ -113,7 +113,7 @@ public final class Reasons {
           voters <= 2
               ? ""
               : voters
-                  + " voters survive no more failures than "
+                  + " voters tolerate no more failures than "
                   + (voters - 1)
                   + ": use an odd number.";
       case OTHER_COUNT ->
@@ -123,17 +123,17 @@ public final class Reasons {
                   ? "remove the field, which takes only odd numbers."
                   : "correct the field.");
       case LINK_BROKEN -> "Two members cannot reach each other: see MembersHealthy.";
-      case VIEWS_DIFFER -> "Not all members tell the same member list.";
+      case VIEWS_DIFFER -> "Not all members report the same member list.";
       case DUPLICATE_NAME -> "Two members have the same name.";
       case LEARNER_STUCK ->
           "A learner was not promoted in time; it blocks every further join: promote or remove it.";
       case ORPHAN -> "A member has no node any more: see orphanMembers.";
       case NODE_WITHOUT_MEMBER -> "A control-plane node runs no member: see nodesWithoutMember.";
       case MIXED_VERSIONS -> "The members run different minor versions: finish the upgrade.";
-      case QUOTA_HIGH -> "The database fills its space quota: see StorageHealthy.";
-      case FRAGMENTED -> "Much of a database file is free pages: see StorageHealthy.";
+      case QUOTA_HIGH -> "The database is near its space quota: see StorageHealthy.";
+      case FRAGMENTED -> "A database file is fragmented: see StorageHealthy.";
       case CERTIFICATES_ENDING ->
-          "Certificates of so many members expire within a day that the quorum ends with them: renew"
+          "So many member certificates expire within a day that the quorum will be lost: renew"
               + " them now.";
       case CERTIFICATE_EXPIRING ->
           "The certificate of a member expires soon or has expired: see CertificatesValid.";

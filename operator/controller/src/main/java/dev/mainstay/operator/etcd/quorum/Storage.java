@@ -33,8 +33,8 @@ public record Storage(Space space, boolean high, boolean critical, boolean fragm
 
   /** Explains a result that rests on {@link #DEFAULT_QUOTA}. */
   public static final String ASSUMPTION =
-      "Where neither status nor metrics tell the quota, etcd's default of 2 GiB is assumed; compare"
-          + " with --quota-backend-bytes.";
+      "Where neither status nor metrics report the quota, etcd's default of 2 GiB is assumed;"
+          + " compare with --quota-backend-bytes.";
 
   /** For a member that is seen for the first time. */
   public static Storage of(Space space) {

@@ -24,16 +24,16 @@ final class ExternalRecovery {
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
-            "On the machine of every member, stop etcd for good. The commands take it as the"
-                + " systemd unit etcd. Leave a machine that is off switched off, or without its"
-                + " network until this is done there: two members with their old data make a"
-                + " second cluster.",
+            "On the machine of every member, stop and disable etcd. The commands assume the"
+                + " systemd unit etcd. If a machine is powered off, keep it off or disconnected"
+                + " from the network until this is done there: two members with their old data"
+                + " would form a second cluster.",
             "systemctl disable --now etcd"));
     steps.add(restore(survivor, others));
     steps.add(
         new Step(
-            "Where the Secret's files ca.crt, tls.crt and tls.key are, clear the alarms of the old"
-                + " cluster, and check that the new one answers.",
+            "In a directory with the Secret's files ca.crt, tls.crt and tls.key, clear the alarms"
+                + " of the old cluster, and check that the new one answers.",
             etcdctl + " alarm disarm\n" + etcdctl + " member list -w table"));
     for (Peer other : others) {
       // A voter that does not start would cost a cluster of one its quorum. A learner does not.
@@ -41,8 +41,8 @@ final class ExternalRecovery {
           new Step(
               "Bring "
                   + other.title()
-                  + " back as a learner. After this command, move the folder member out of its"
-                  + " data folder, set --initial-cluster to what the command printed and"
+                  + " back as a learner. After this command, move the directory member out of its"
+                  + " data directory, set --initial-cluster to what the command printed and"
                   + " --initial-cluster-state=existing, and run there: systemctl enable --now etcd",
               "%s member add %s --learner --peer-urls=%s"
                   .formatted(etcdctl, name(other), Shell.word(other.urls()))));
@@ -54,8 +54,8 @@ final class ExternalRecovery {
     }
     steps.add(
         Step.of(
-            "When all voters take part again, delete the old data: member.lost in the data folder"
-                + " of "
+            "When all voters participate again, delete the old data: member.lost in the data"
+                + " directory of "
                 + survivor.title()
                 + ", and what you moved away on the others. It holds all Secrets."));
     return steps;
@@ -65,17 +65,18 @@ final class ExternalRecovery {
     return Step.of(
         "On "
             + survivor.title()
-            + ", as root, make a cluster of one out of its data. Set ETCD_DATA_DIR first if"
+            + ", as root, create a single-member cluster from its data. Set ETCD_DATA_DIR first if"
             + " --data-dir is not /var/lib/etcd. This needs "
             + survivor.restoreTool()
-            + " of the member's version (3.5.10 or newer), and refuses while a member answers.",
+            + " of the member's version (3.5.10 or newer), and refuses to run while a member"
+            + " answers.",
         Step.ANSWERS,
         """
         for at in %1$s; do
           if answers "$at"; then refuse "etcd answers at $at."; fi
         done
         data=${ETCD_DATA_DIR:-/var/lib/etcd}
-        [ -f "$data/member/snap/db" ] || refuse "$data has no data of etcd. Set ETCD_DATA_DIR."
+        [ -f "$data/member/snap/db" ] || refuse "$data has no etcd data. Set ETCD_DATA_DIR."
         [ ! -e "$data/member.lost" ] || refuse "$data/member.lost shows that this was done before."
         rm -rf "$data/mainstay-restore"
         %2$s snapshot restore "$data/member/snap/db" --data-dir="$data/mainstay-restore" --name=%3$s \\

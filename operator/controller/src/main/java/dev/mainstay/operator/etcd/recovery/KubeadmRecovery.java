@@ -14,7 +14,8 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   /** The chart's sidecar installs the script on the nodes whose recovery file has this path. */
   static final String SCRIPT = "/var/lib/mainstay/etcd/restore";
 
-  static final String ADVICE = "As root on a node, " + SCRIPT + " says which way loses least.";
+  static final String ADVICE =
+      "As root on a node, " + SCRIPT + " shows which recovery option loses the least data.";
 
   private static final String SHA256 = RestoreScript.sha256();
   private static final String FIND = "restore=$(" + Shell.FIND_RESTORE + ")\n";
@@ -28,15 +29,17 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
         plan.call(
             "On "
                 + survivor.title()
-                + ", as root, make a cluster of one out of its data. This refuses while another"
-                + " node answers. To cancel before this step, run the script with \"start\" on the"
-                + " stopped nodes. To go back after it, run it with \"undo\" on each node.",
+                + ", as root, create a single-member cluster from its data. This refuses to run"
+                + " while another node answers. To cancel before this step, run the script with"
+                + " \"start\" on the stopped nodes. To roll back after it, run it with \"undo\" on"
+                + " each node.",
             "rebuild --yes " + host),
-        plan.call(Procedure.RETURN + " Then let it join, as root on that node.", "rejoin " + host),
+        plan.call(Procedure.RETURN + " Then rejoin it, as root on that node.", "rejoin " + host),
         plan.reinstalled(),
         Step.of(
-            "When all voters take part again and the data is right, delete member.before-* and"
-                + " member.undone-* in etcd's data folder on each node. They hold all Secrets. Delete "
+            "When all voters participate again and the data is right, delete member.before-* and"
+                + " member.undone-* in etcd's data directory on each node. They hold all Secrets."
+                + " Delete "
                 + Shell.FETCHED
                 + " too, if it exists."));
   }
@@ -44,7 +47,7 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   /** While no operator runs, any user of the node can listen on its port. Hence the checksum. */
   private static Step fetch(int pagePort) {
     return Step.of(
-        "On each node, as root, make sure that it has the script restore. If "
+        "On each node, as root, make sure that it has the restore script. If "
             + SCRIPT
             + " is missing or too old, this fetches it from the status page.",
         FIND,
@@ -68,7 +71,7 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
         text,
         FIND,
         """
-        [ -n "$restore" ] || refuse "this node has no script restore that only root can change. Fetch it first."
+        [ -n "$restore" ] || refuse "this node has no restore script that only root can change. Fetch it first."
         export ETCD_MEMBERS=%s
         bash "$restore" %s
         """

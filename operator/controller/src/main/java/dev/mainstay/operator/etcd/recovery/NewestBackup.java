@@ -36,9 +36,9 @@ final class NewestBackup {
       return Optional.empty();
     }
     return Optional.of(
-        ("The newest proven backup is %s on node %s, from %s. %s If"
-                + " the data of etcd are lost or wrong, leave out the other steps,"
-                + " run there as root \"%s/restore plan\", and follow that to its last rejoin.")
+        ("The newest verified backup is %s on node %s, from %s. %s If etcd's data is lost or"
+                + " wrong, skip the other steps, run there as root \"%s/restore plan\", and follow"
+                + " that to its last rejoin.")
             .formatted(
                 Peer.printable(last.name()),
                 Peer.printable(last.node()),

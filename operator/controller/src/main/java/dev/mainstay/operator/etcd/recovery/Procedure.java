@@ -9,13 +9,13 @@ import java.util.Optional;
 final class Procedure {
   /** The text of the step that comes first on every layout with nodes. */
   static final String STOP_OTHERS =
-      "On each other node that runs, as root, stop etcd for good. Leave a node that is off"
-          + " switched off for now: two members with their old data make a second cluster.";
+      "On every other running node, as root, stop and disable etcd. If a node is powered off, keep"
+          + " it off for now: two members with their old data would form a second cluster.";
 
   static final String RETURN =
-      "Bring back the other nodes, one at a time. Switch a node that is off on without its"
-          + " network, and connect it only after the step that stops etcd for good has run on its"
-          + " console.";
+      "Bring back the other nodes, one at a time. If a node is powered off, boot it disconnected"
+          + " from the network, and connect it only after the step that stops and disables etcd"
+          + " has run on its console.";
 
   /** Clients must not see a revision go back, and must list again. */
   static final List<String> RESTORE_FLAGS =
@@ -44,8 +44,8 @@ final class Procedure {
       case RKE2 -> RancherRecovery.RKE2.steps(survivor, others);
       case OTHER ->
           by(
-              "There are no commands, because etcd was not set up by kubeadm, k3s or RKE2. Stop all"
-                  + " members, make a cluster of one from the data of "
+              "There are no commands, because etcd was not set up by kubeadm, k3s or RKE2. Stop"
+                  + " all members, create a single-member cluster from the data of "
                   + survivor.title()
                   + " as your distribution describes it, and add the others with empty data.");
     };

@@ -35,7 +35,8 @@ enum RancherRecovery {
         reset(survivor, others),
         rejoin(survivor, others),
         Step.of(
-            "When all voters take part again, delete /var/lib/rancher/%s/server/db.lost-* on each"
+            ("When all voters participate again, delete /var/lib/rancher/%s/server/db.lost-* on"
+                        + " each")
                     .formatted(program)
                 + " other node. It holds all Secrets, and that node's snapshots."));
   }
@@ -43,8 +44,9 @@ enum RancherRecovery {
   /** A reset is refused while the configuration names a server. The command line overrides it. */
   private Step reset(Peer survivor, List<Peer> others) {
     return Step.of(
-        ("On %s, as root, make a cluster of one. If the unit %s has flags such as --node-ip, add"
-                + " them to the reset. This refuses while another node answers.")
+        ("On %s, as root, create a single-member cluster. If the unit %s has flags such as"
+                + " --node-ip, add them to the reset. This refuses to run while another node"
+                + " answers.")
             .formatted(survivor.title(), unit),
         only(List.of(survivor), survivor.title()),
         Step.alone(others),

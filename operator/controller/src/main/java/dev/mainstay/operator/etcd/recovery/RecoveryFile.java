@@ -68,7 +68,7 @@ public record RecoveryFile(Instant date, String body) {
       body.append(peer.corrupt() ? "  corrupt\n" : "\n");
     }
     if (own.isEmpty() || own.get().corrupt()) {
-      comment(body, "This node has no intact data of etcd. Read this file on another node.");
+      comment(body, "This node has no intact etcd data. Read this file on another node.");
     } else {
       steps(body, own.get(), Procedure.of(targets, roster, own.get(), pagePort), now);
     }
@@ -78,10 +78,11 @@ public record RecoveryFile(Instant date, String body) {
   private static void steps(StringBuilder body, Peer own, List<Step> steps, Instant now) {
     comment(
         body,
-        ("Go on only if the others cannot be started with their data, and are certainly switched"
-                + " off or stopped: a node that is cut off from them looks the same from here. The"
-                + " steps make a new cluster from the data of %s, and lose what only the others"
-                + " have. Follow the file of exactly one node, best the one that ran last (journalctl --list-boots).")
+        ("Continue only if the others cannot be started with their data, and are definitely"
+                + " powered off or stopped: a network partition looks the same from here. The steps"
+                + " create a new cluster from the data of %s, and lose what only the others have."
+                + " Follow the file of exactly one node, preferably the one that ran last"
+                + " (journalctl --list-boots).")
             .formatted(own.title()));
     Instant tookPart = own.tookPart();
     if (tookPart == null || tookPart.plus(ABSENT).isBefore(now)) {
@@ -89,8 +90,8 @@ public record RecoveryFile(Instant date, String body) {
           body,
           "The data of this node may be old. Prefer another node or a backup: its member "
               + (tookPart == null
-                  ? "was not seen to take part."
-                  : "last took part at " + tookPart.truncatedTo(ChronoUnit.SECONDS) + "."));
+                  ? "was not seen in the quorum."
+                  : "was last in the quorum at " + tookPart.truncatedTo(ChronoUnit.SECONDS) + "."));
     }
     int number = 1;
     for (Step step : steps) {

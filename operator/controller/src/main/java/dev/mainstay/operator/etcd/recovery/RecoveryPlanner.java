@@ -27,7 +27,7 @@ final class RecoveryPlanner {
   // The limits of the schema. Beyond them the API server would refuse the whole status.
   private static final int MAX_STEPS = 32;
   private static final int MAX_STEP = 2048;
-  private static final String CUT = " ... cut: names are too long";
+  private static final String CUT = " ... truncated: names are too long";
 
   /**
    * A restore keeps the applied entries. The term in a status is no help: it is the current one,
@@ -80,7 +80,7 @@ final class RecoveryPlanner {
   private static Step save(int voters, int pagePort) {
     return new Step(
         ("Save this plan, and do each step once. It stays the same until the old cluster has its"
-                + " quorum back, or %s voters take part in the new one. While etcd has a quorum,"
+                + " quorum back, or %s voters participate in the new one. While etcd has a quorum,"
                 + " follow only the steps that bring members back.")
             .formatted(voters),
         "curl -s --noproxy '*' 127.0.0.1:" + pagePort + " >mainstay-plan.txt");
@@ -89,23 +89,25 @@ final class RecoveryPlanner {
   /** A plan that is carried out although the others have a quorum would create a second cluster. */
   private static Step compare(EtcdTargets targets, int pagePort) {
     return Step.of(
-        "Compare first: a node that is cut off sees exactly this while the others have a quorum,"
-            + " and a cluster made out of it would be a second one. Go on only if the pages of all "
+        "Rule out a network partition first: an isolated node reports the same while the others"
+            + " have a quorum, and rebuilding from it would create a second cluster. Continue"
+            + " only if the status pages of all "
             + (targets.stacked() ? "other " : "")
-            + "control-plane nodes say the same, and each one whose page cannot be read is shown to"
-            + " be switched off. On each: curl -s --noproxy '*' 127.0.0.1:"
+            + "control-plane nodes say the same, and each one whose page cannot be read is"
+            + " confirmed to be powered off. On each: curl -s --noproxy '*' 127.0.0.1:"
             + pagePort);
   }
 
   private static Step startMembers(List<Peer> out, int missing) {
     return Step.of(
-        "Try the way that loses nothing: start etcd again on "
+        "Try to recover without data loss: start etcd again on "
             + missing
-            + " of the members that are out ("
+            + " of the members that are down ("
             + Peer.titles(out)
             + "), with the data they have; then the quorum is back and no other step is needed."
-            + " Go on only if their machines or data cannot be recovered: the next steps give up"
-            + " what only they have, and none of them may ever be started again with its old data.");
+            + " Continue only if their machines or data cannot be recovered: the next steps"
+            + " discard what only they have, and none of them may ever be started again with its"
+            + " old data.");
   }
 
   /** Says whose data is used and what that loses, so that people can prefer a backup. */
@@ -115,7 +117,8 @@ final class RecoveryPlanner {
         new StringBuilder(
             source
                 .map(peer -> loss(peer, roster))
-                .orElse("No member with intact data answers, so none can be named."));
+                .orElse(
+                    "No member with intact data answers, so none can be chosen for the recovery."));
     text.append(" Applied entries, as last seen: ")
         .append(
             roster.peers().stream().map(RecoveryPlanner::applied).collect(Collectors.joining(", ")))
@@ -146,8 +149,8 @@ final class RecoveryPlanner {
         .formatted(
             source.title(),
             tookPart == null
-                ? "was never seen to take part"
-                : "last took part at " + tookPart.truncatedTo(ChronoUnit.SECONDS),
+                ? "was never seen in the quorum"
+                : "was last in the quorum at " + tookPart.truncatedTo(ChronoUnit.SECONDS),
             Long.toUnsignedString(highest - position(source).applied()));
   }
 
@@ -175,7 +178,7 @@ final class RecoveryPlanner {
         ? Stream.of(step)
         : Stream.of(
             Step.of(step.text()),
-            new Step("Run these commands for the step before.", step.commands()));
+            new Step("Run these commands for the previous step.", step.commands()));
   }
 
   /** Half of a step's commands would be worse than none. */

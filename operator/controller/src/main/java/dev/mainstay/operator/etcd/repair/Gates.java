@@ -136,7 +136,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
       case ObservationFresh ->
           when(
               Duration.between(seen.seen().time(), seen.now()).compareTo(seen.fresh()) > 0,
-              "the last round of probes is older than %d s.".formatted(seen.fresh().toSeconds()));
+              "the last etcd probe is older than %d s.".formatted(seen.fresh().toSeconds()));
       case QuorumProven ->
           when(
               seen.view().quorum().filter(q -> q.margin() >= 0).isEmpty()
@@ -179,7 +179,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
       case SuccessorReady ->
           when(
               successor(seen, memory).isEmpty(),
-              "no other voter takes part, keeps up, is defragmented and on a node that is not"
+              "no other voter is participating, caught up, defragmented and on a node that is not"
                   + " cordoned.");
       case NoCorruption ->
           when(
@@ -190,7 +190,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
       case NoBackupRunning ->
           when(
               seen.backupRuns(),
-              "a backup is being taken, and the member would answer nobody until that ends.");
+              "a backup is being taken, and the member would be unresponsive until it completes.");
       case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
     };
   }
@@ -204,9 +204,11 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
 
   private @Nullable String noExecutor() {
     return seen.targets().stacked() && seen.targets().layout() == Layout.OTHER
-        ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or RKE2 keep them. Use your distribution's tools when no other gate is closed."
+        ? "no command is known to work, because etcd's certificates are not where kubeadm, k3s or"
+            + " RKE2 keep them. Use your distribution's tools when no other gate blocks the"
+            + " repair."
         : when(
-            proposal.executor(seen).isEmpty(), "no member that takes part can be asked to do it.");
+            proposal.executor(seen).isEmpty(), "no participating member is available to run it.");
   }
 
   private @Nullable String graceOver() {
@@ -220,7 +222,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
     }
     return when(
         !lasted(memory.since().get(proposal), grace),
-        "its reason must last for " + grace.toMinutes() + " min.");
+        "the problem must persist for " + grace.toMinutes() + " min.");
   }
 
   private @Nullable String tolerance() {
@@ -238,11 +240,11 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
       Space space =
           seen.view().storage(finding).map(s -> Storage.orDefault(s.space())).orElse(Space.UNKNOWN);
       if (space.quota() == 0) {
-        return finding.title() + " does not answer, or tells no quota." + SEE_PAGE;
+        return finding.title() + " does not answer, or reports no quota." + SEE_PAGE;
       }
       if (Storage.quotaPercent(space) >= Storage.FULL_PERCENT) {
         return Defragmentation.warning(seen.findings())
-            .map(warning -> "a file is near its quota, and " + warning)
+            .map(warning -> "a database file is near its quota, and " + warning)
             .orElse(
                 "%s uses %d %% of its quota or more: compact, then defragment it."
                         .formatted(finding.title(), Storage.FULL_PERCENT)

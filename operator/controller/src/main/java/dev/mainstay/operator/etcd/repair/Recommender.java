@@ -119,15 +119,14 @@ public final class Recommender {
           "The alarm NOSPACE stays, and etcd refuses every write, until it is disarmed."
               + (quotaAssumed(seen) ? " " + Storage.ASSUMPTION : "");
       case EvictLearner ->
-          "The learner makes no progress, and etcd admits no further one beside it.";
+          "The learner makes no progress, and etcd allows only one learner at a time.";
       case RemoveOrphan ->
           "No node runs this voter, and it does not answer; it counts in the quorum until it is removed.";
       case MoveLeader ->
           seen.finding(proposal.memberId()).filter(seen::isCordoned).isPresent()
-              ? "Its node is cordoned: a leader that is moved leaves no gap, one that is stopped"
-                  + " does."
-              : "Of all members only the leader is left to be defragmented, which would stop every"
-                  + " write.";
+              ? "Its node is cordoned: stopping the leader interrupts writes, but moving the"
+                  + " leadership does not."
+              : "Only the leader still needs defragmentation, which would block all writes.";
       case Defragment ->
           "At least 45 % or 200 MiB of its database file is free space that counts against the"
               + " quota.";

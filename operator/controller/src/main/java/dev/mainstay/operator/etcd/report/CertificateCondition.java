@@ -15,7 +15,7 @@ import java.util.List;
 /** The condition CertificatesValid, about the certificates on the members' client port. */
 final class CertificateCondition {
   private static final String RENEW =
-      " Renew it (where kubeadm made it: kubeadm certs renew all) and restart the member, one at a"
+      " Renew it (if kubeadm issued it: kubeadm certs renew all) and restart the member, one at a"
           + " time.";
 
   private CertificateCondition() {}
@@ -27,7 +27,7 @@ final class CertificateCondition {
       return new Line(
           Truth.FALSE,
           EtcdReason.EXPIRED,
-          "%s: the certificate that it serves has expired, so nobody may trust it."
+          "%s: its serving certificate has expired, so clients reject it."
                   .formatted(titles(expired))
               + RENEW);
     }
@@ -35,19 +35,19 @@ final class CertificateCondition {
       return new Line(
           Truth.FALSE,
           EtcdReason.EXPIRING,
-          "%s: the certificate that it serves expires within %d days; members[].certNotAfter says"
+          "%s: its serving certificate expires within %d days; members[].certNotAfter says"
                   .formatted(titles(expiring), Rules.CERTIFICATE_EXPIRING.toDays())
               + " when."
               + RENEW);
     }
     if (view.findings().stream()
         .allMatch(f -> view.latest().place(f.member()).servedUntil() == null)) {
-      return notObserved("No member showed a certificate.");
+      return notObserved("No member presented a certificate.");
     }
     return new Line(
         Truth.TRUE,
         EtcdReason.VALID,
-        "The certificates that members showed are valid for more than %d days."
+        "The certificates that members presented are valid for more than %d days."
             .formatted(Rules.CERTIFICATE_EXPIRING.toDays()));
   }
 }

@@ -27,7 +27,7 @@ import java.util.List;
  */
 public final class Conditions {
   private static final Line OBSERVING =
-      new Line(Truth.FALSE, EtcdReason.OBSERVING, "Members are observed.");
+      new Line(Truth.FALSE, EtcdReason.OBSERVING, "Members are monitored.");
   private static final Line NOT_STALLED = new Line(Truth.FALSE, EtcdReason.NOT_STALLED, "");
 
   private Conditions() {}

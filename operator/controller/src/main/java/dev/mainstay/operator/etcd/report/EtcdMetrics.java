@@ -50,16 +50,17 @@ public final class EtcdMetrics {
 
   private EtcdMetrics(MeterRegistry registry, Supplier<EtcdReport> report) {
     this.report = report;
-    latency(registry, Kind.WAL_FSYNC, "wal.fsync", "Writing the log to disk");
-    latency(registry, Kind.BACKEND_COMMIT, "backend.commit", "Writing the database to disk");
-    latency(registry, Kind.PEER_ROUND_TRIP, "peer.round.trip", "To the slowest other member");
+    latency(registry, Kind.WAL_FSYNC, "wal.fsync", "WAL fsync latency");
+    latency(registry, Kind.BACKEND_COMMIT, "backend.commit", "Backend commit latency");
+    latency(
+        registry, Kind.PEER_ROUND_TRIP, "peer.round.trip", "Round-trip time to the slowest peer");
     this.members =
         MultiGauge.builder("mainstay.etcd.member.participating")
-            .description("1 if the member takes part in the quorum, or replicates as a learner")
+            .description("1 if the member participates in the quorum, or replicates as a learner")
             .register(registry);
     this.certificates =
         MultiGauge.builder("mainstay.etcd.certificate.expiry.timestamp")
-            .description("When the first certificate of the chain expires that the member showed")
+            .description("Earliest expiry in the certificate chain that the member presented")
             .baseUnit("seconds")
             .register(registry);
     this.leaderChanges =
@@ -88,7 +89,7 @@ public final class EtcdMetrics {
     metrics.flag(
         registry,
         "quorum.available",
-        "a quorum is shown by a fresh observation",
+        "a recent probe confirms the quorum",
         ConditionType.QUORUM_AVAILABLE);
     metrics.flag(
         registry,
@@ -96,13 +97,13 @@ public final class EtcdMetrics {
         "any one node may be taken down",
         ConditionType.DISRUPTION_ALLOWED);
     Gauge.builder("mainstay.etcd.corrupt", metrics::corrupt)
-        .description("1 while etcd holds the alarm CORRUPT, which also stops writes of the status")
+        .description("1 while the alarm CORRUPT is active, which also blocks status updates")
         .register(registry);
     Gauge.builder("mainstay.etcd.orphans", metrics::orphans)
-        .description("Members that no node runs and that answer nobody")
+        .description("Members that have no node and are unreachable")
         .register(registry);
     Gauge.builder("mainstay.etcd.observation.age", metrics::ageSeconds)
-        .description("Time since the last round of probes began")
+        .description("Time since the last etcd probe began")
         .baseUnit("seconds")
         .register(registry);
     Gauge.builder("mainstay.etcd.quorum.proven.timestamp", metrics::provenSeconds)
@@ -146,7 +147,7 @@ public final class EtcdMetrics {
   /** 1 if the condition is True, 0 if False, NaN if Unknown. */
   private void flag(MeterRegistry registry, String name, String what, ConditionType condition) {
     Gauge.builder("mainstay.etcd." + name, () -> condition(condition))
-        .description("1 if " + what + ", 0 if not; not a number while it is not known")
+        .description("1 if " + what + ", 0 if not; NaN while unknown")
         .register(registry);
   }
 

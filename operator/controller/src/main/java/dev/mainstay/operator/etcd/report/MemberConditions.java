@@ -45,7 +45,7 @@ final class MemberConditions {
     set.put(CERTIFICATES_VALID, CertificateCondition.of(view));
     if (view.state() == State.Unknown
         && view.latest().findings().stream().noneMatch(Finding::answered)) {
-      putSilent(set, "No member gave an answer.");
+      putSilent(set, "No member answered.");
       return;
     }
     set.put(MEMBERS_HEALTHY, conditions.membersHealthy());
@@ -113,13 +113,13 @@ final class MemberConditions {
       return new Line(
           Truth.FALSE,
           EtcdReason.RAFT_LAGGING,
-          "%s: more than %d entries of the log behind for %d s. Check disk and network there."
+          "%s: more than %d raft log entries behind for %d s. Check disk and network there."
               .formatted(titles(lagging), Rules.RAFT_LAG, Rules.DEFAULT_HOLD.toSeconds()));
     }
     return new Line(
         Truth.TRUE,
         EtcdReason.ALL_PARTICIPATING,
-        "Every voter takes part, every learner replicates.");
+        "All voters participate, and all learners replicate.");
   }
 
   private Line membershipConsistent() {
@@ -128,13 +128,13 @@ final class MemberConditions {
     }
     if (view.latest().membership().members().isEmpty()) {
       return new Line(
-          Truth.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, "No member told the member list.");
+          Truth.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, "No member reported the member list.");
     }
     if (troubles.has(Concern.VIEWS_DIFFER) || view.latest().membership().contested()) {
       return inconsistent(
           EtcdReason.VIEWS_DIFFER,
-          "Not all members tell the same member list; that passes while one joins or leaves. If it"
-              + " stays, compare etcdctl member list on each member.");
+          "Not all members report the same member list; this is normal while one joins or leaves."
+              + " If it persists, compare etcdctl member list on each member.");
     }
     if (troubles.has(Concern.DUPLICATE_NAME)) {
       return inconsistent(
@@ -144,7 +144,8 @@ final class MemberConditions {
     if (!view.orphans().isEmpty()) {
       return inconsistent(
           EtcdReason.ORPHAN_MEMBER,
-          "%s: in the member list, but no node runs it and it answers nobody. It still counts; see"
+          ("%s: in the member list, but no node runs it and it is unreachable. It still counts as a"
+                      + " member; see")
                   .formatted(titles(view.orphans()))
               + " status.orphanMembers.");
     }
@@ -165,8 +166,8 @@ final class MemberConditions {
     if (troubles.has(Concern.EVEN_VOTERS)) {
       return inconsistent(
           EtcdReason.EVEN_VOTER_COUNT,
-          "An even number of voters survives no more failures than one less: use an odd number, or"
-              + " set spec.expectations.allowEven.");
+          "An even number of voters tolerates no more failures than one voter fewer: use an odd"
+              + " number, or set spec.expectations.allowEven.");
     }
     return new Line(
         Truth.TRUE,
@@ -185,7 +186,7 @@ final class MemberConditions {
     }
     List<Alarm> alarms = troubles.alarms();
     if (alarms.isEmpty()) {
-      return new Line(Truth.TRUE, EtcdReason.NO_ALARMS, "etcd holds no alarm.");
+      return new Line(Truth.TRUE, EtcdReason.NO_ALARMS, "etcd has no active alarm.");
     }
     return new Line(
         Truth.FALSE,
@@ -206,7 +207,7 @@ final class MemberConditions {
   private String sentence(Alarm alarm) {
     String whose =
         alarm.memberId() == 0
-            ? "a member that etcd cannot name"
+            ? "an unidentified member"
             : view.findings().stream()
                 .filter(f -> f.member().id() == alarm.memberId())
                 .map(Finding::title)
@@ -220,7 +221,7 @@ final class MemberConditions {
 
   private Line versionsSupported() {
     if (view.findings().stream().allMatch(f -> f.version().isEmpty())) {
-      return notObserved("No member told its version.");
+      return notObserved("No member reported its version.");
     }
     return view.mixedVersions()
         ? new Line(

@@ -151,10 +151,10 @@ final class MemberStatuses {
             .orElse(false);
     String why =
         quorum.isEmpty()
-            ? "a quorum is not proven now, so nothing may be removed"
+            ? "the quorum is not confirmed, so nothing may be removed"
             : removable
                 ? "the voters that answer have a quorum without it; make sure that its machine is"
-                    + " gone for good"
+                    + " permanently gone"
                 : "too few voters answer: without it they would have no quorum";
     return new OrphanMember(
         Member.hex(member.id()),

@@ -35,7 +35,7 @@ public final class PageReporter implements Supplier<EtcdReport> {
           factory.nothing(
               EtcdReason.FIRST_PROBES,
               false,
-              "no EtcdTopology is known, or no round of probes has ended yet.",
+              "no EtcdTopology is known, or no etcd probe has completed yet.",
               before,
               0,
               false);

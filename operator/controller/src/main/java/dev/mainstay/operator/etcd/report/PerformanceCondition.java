@@ -39,7 +39,7 @@ final class PerformanceCondition {
     }
     List<Finding> answering = view.findings().stream().filter(f -> f.status() != null).toList();
     if (answering.isEmpty()) {
-      return MemberConditions.notObserved("No member gave its status.");
+      return MemberConditions.notObserved("No member reported its status.");
     }
     List<Finding> unmeasured =
         answering.stream().filter(f -> !performance.measured(f.member().id())).toList();
@@ -47,7 +47,8 @@ final class PerformanceCondition {
       return new Line(
           Truth.UNKNOWN,
           EtcdReason.METRICS_UNAVAILABLE,
-          "%s: no metrics were read twice in a row, so disk and network times are not known; the"
+          ("%s: two consecutive metrics samples are not available, so disk and network latencies"
+                      + " are unknown; the")
                   .formatted(Finding.titles(unmeasured))
               + " leader is stable. A member is measured a minute after its start; k3s and RKE2 serve"
               + " no metrics on the client port. The operator's log has the error.");
@@ -72,23 +73,23 @@ final class PerformanceCondition {
         EtcdReason.SLOW_FSYNC,
         Concern.SLOW_FSYNC,
         Kind.WAL_FSYNC,
-        "writing the log to disk",
-        "Look for what else uses that disk (iostat -x), and give etcd a faster one of its own.");
+        "WAL fsync",
+        "Check what else uses that disk (iostat -x), and give etcd a faster, dedicated disk.");
     slow(
         found,
         EtcdReason.SLOW_COMMIT,
         Concern.SLOW_COMMIT,
         Kind.BACKEND_COMMIT,
-        "writing the database to disk",
-        "Look for what else uses that disk (iostat -x), for a defragmentation or a backup, and give"
-            + " etcd a faster one of its own.");
+        "backend commit",
+        "Check what else uses that disk (iostat -x), such as a defragmentation or a backup, and"
+            + " give etcd a faster, dedicated disk.");
     slow(
         found,
         EtcdReason.HIGH_PEER_LATENCY,
         Concern.HIGH_PEER_LATENCY,
         Kind.PEER_ROUND_TRIP,
         "a round trip between members",
-        "Check the network between those nodes, port 2380, for load and loss.");
+        "Check the network between those nodes, port 2380, for congestion and packet loss.");
     return found;
   }
 
@@ -109,7 +110,7 @@ final class PerformanceCondition {
     if (view.troubles().has(concern) && !where.isEmpty()) {
       found.put(
           reason,
-          "%s: %s takes longer than %d ms once in a hundred times or more often, in %d of %d measurements. %s"
+          "%s: %s takes longer than %d ms at the 99th percentile, in %d of %d measurements. %s"
               .formatted(
                   String.join(", ", where),
                   what,

@@ -234,11 +234,11 @@ public final class StatusFactory {
   private EtcdTopologyStatus stale(
       EtcdObservation seen, @Nullable EtcdTopologyStatus before, long generation, boolean paused) {
     String summary =
-        "the last round of probes began at "
+        "the last etcd probe began at "
             + Timestamps.format(seen.time())
             + ", longer than "
             + staleAfter.toSeconds()
-            + " s ago: nothing is known about now. Check the operator's pods.";
+            + " s ago: the current state is unknown. Check the operator's pods.";
     return unknown(
         EtcdReason.STALE_OBSERVATION,
         false,

@@ -20,7 +20,7 @@ record StorageCondition(TopologyView view) {
 
   private Line line() {
     if (view.findings().stream().allMatch(f -> f.status() == null)) {
-      return MemberConditions.notObserved("No member gave its status.");
+      return MemberConditions.notObserved("No member reported its status.");
     }
     if (any(Storage::critical)) {
       return unhealthy(

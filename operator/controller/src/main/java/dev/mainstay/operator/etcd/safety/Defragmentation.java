@@ -48,14 +48,16 @@ public final class Defragmentation {
 
   /** Null if etcd can spare a voter. During a defragmentation the member answers no requests. */
   public static @Nullable String toleranceObjection(Quorum quorum) {
-    return quorum.margin() < 1 ? "no voter may be missing meanwhile: the tolerance is 0." : null;
+    return quorum.margin() < 1
+        ? "the quorum needs every participating voter: the fault tolerance is 0."
+        : null;
   }
 
   /** Null unless the member leads others. */
   public static @Nullable String leaderObjection(EtcdFacts seen, long member) {
     boolean leads = seen.leader().filter(l -> l.member().id() == member).isPresent();
     return leads && seen.findings().size() > 1
-        ? "it is the leader, which would stop every write: defragment the others, then move the leadership."
+        ? "it is the leader, which would block all writes: defragment the others, then move the leadership."
         : null;
   }
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record Disruption(
     Truth allowed, EtcdReason reason, String message, List<String> nodes, Set<Long> safeMembers) {
   public static final String NO_STATUS =
-      "No voter gave its status, so etcd's alarms are not known. If etcd has users, give the"
+      "No voter reported its status, so etcd's alarms are not known. If etcd has users, give the"
           + " certificate's user the role root, or use etcd 3.6.12 or newer.";
 
   private static final int MAX_MESSAGE = 1024;
@@ -56,7 +56,7 @@ public record Disruption(
     return none(
         Truth.UNKNOWN,
         EtcdReason.STALE_OBSERVATION,
-        "the next round of probes is overdue. Check the operator's pods.");
+        "the next etcd probe is overdue. Check the operator's pods.");
   }
 
   /** The answer if it is the same for every node, whatever the numbers say. */
@@ -69,7 +69,7 @@ public record Disruption(
     }
     if (view.troubles().alarmed(Alarm.Kind.NOSPACE)) {
       return refused(
-          EtcdReason.NO_SPACE, "the database is full and takes no writes. Free the space first.");
+          EtcdReason.NO_SPACE, "the database is full and refuses writes. Free the space first.");
     }
     boolean known =
         view.state() == State.QuorumLost
@@ -113,7 +113,8 @@ public record Disruption(
         ? new Disruption(
             allowed,
             reason,
-            "The drain guard holds drains back, so take a node down only when its drain has ended. status.disruption.guard says what they wait for.",
+            "The drain guard is blocking drains, so take a node down only when its drain has"
+                + " completed. status.disruption.guard shows what they wait for.",
             nodes,
             safeMembers)
         : this;
@@ -144,7 +145,7 @@ public record Disruption(
     }
     rulings.forEach((objection, same) -> sentences.add(sentence(objection, same, view, rule)));
     if (!view.cordons().current()) {
-      sentences.add("No API server answers here, so cordons count as they were last seen.");
+      sentences.add("No API server answers here, so the last known cordon state is used.");
     }
     return new Disruption(
         worst.allowed,
@@ -180,7 +181,7 @@ public record Disruption(
           "The quorum may need %s, because the links between the other members are not known.%s"
               .formatted(titles, linkProblems(view));
       case SETTLING ->
-          "Before %s may go, the whole cluster must have been well for %d s."
+          "Before %s can be taken down, the whole cluster must have been healthy for %d s."
               .formatted(titles, RecentRounds.PERIOD.toSeconds());
     };
   }

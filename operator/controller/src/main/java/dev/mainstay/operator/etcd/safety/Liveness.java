@@ -13,15 +13,15 @@ import java.util.Optional;
  * firewall or another CA has the same effect, and etcd removes a working member when asked to.
  */
 public enum Liveness {
-  ANSWERS("it answers; stop it first if it has to go"),
-  SPEAKS_TLS("its address answers with TLS, so it runs; stop it first if it has to go"),
-  CONNECTED("another member is connected with it, so it runs; stop it first if it has to go"),
-  HAS_NODE("a Node has its name or address; delete that Node if it is given up"),
+  ANSWERS("it answers; stop it before you remove it"),
+  SPEAKS_TLS("its address answers with TLS, so it runs; stop it before you remove it"),
+  CONNECTED("another member is connected to it, so it runs; stop it before you remove it"),
+  HAS_NODE("a Node has its name or address; delete that Node if it is decommissioned"),
   NODES_UNKNOWN("the nodes cannot be listed now"),
   PEERS_UNKNOWN(
-      "the leader's metrics cannot be read, so it is not known whether the leader is connected"
-          + " with it"),
-  DEAD("nothing shows that it lives");
+      "the leader's metrics cannot be read, so it is not known whether the leader is connected to"
+          + " it"),
+  DEAD("there is no sign that it is running");
 
   private final String evidence;
 

@@ -24,7 +24,7 @@ public final class MemberRemoval {
       EtcdFacts seen, long member, @Nullable Instant lastAlive, Duration grace) {
     Liveness liveness = Liveness.of(seen, seen.finding(member).orElseThrow());
     if (liveness != Liveness.DEAD) {
-      return "it is not proven dead: " + liveness.evidence() + ".";
+      return "it is not confirmed to be down: " + liveness.evidence() + ".";
     }
     return lastAlive != null && seen.now().isBefore(lastAlive.plus(grace))
         ? "its last sign of life was less than " + grace.toMinutes() + " minutes ago."

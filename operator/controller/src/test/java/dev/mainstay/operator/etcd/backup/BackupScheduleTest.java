@@ -141,7 +141,7 @@ class BackupScheduleTest {
     assertThat(cluster.pods.backups()).isEmpty();
     assertThat(cluster.condition("BackupCurrent"))
         .startsWith("Unknown NeverRun")
-        .contains("no quorum");
+        .contains("quorum is not confirmed");
   }
 
   @Test

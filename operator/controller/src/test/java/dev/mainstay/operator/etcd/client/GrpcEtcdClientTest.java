@@ -229,7 +229,7 @@ class GrpcEtcdClientTest {
         .satisfiesExactly(
             first -> assertThat(first.toList().toString()).contains("WARN", "does not belong"),
             second -> assertThat(second.toList().toString()).contains("client.key does not exist"),
-            third -> assertThat(third.toList().toString()).contains("Look at the log"));
+            third -> assertThat(third.toList().toString()).contains("Check the log"));
   }
 
   @Test

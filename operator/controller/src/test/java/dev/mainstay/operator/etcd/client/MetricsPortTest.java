@@ -81,8 +81,8 @@ class MetricsPortTest {
   @Test
   void pageOfAnotherMemberIsRefused() {
     assertThatThrownBy(() -> port.read(3, ELSEWHERE, Optional.of(NODE)))
-        .hasMessageContaining("/etcd-metrics: the metrics are those of another member")
-        .hasMessageContaining("/metrics: the metrics are those of another member");
+        .hasMessageContaining("/etcd-metrics: the metrics belong to another member")
+        .hasMessageContaining("/metrics: the metrics belong to another member");
   }
 
   @Test

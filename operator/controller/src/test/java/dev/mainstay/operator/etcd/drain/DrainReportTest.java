@@ -13,7 +13,8 @@ class DrainReportTest {
     cluster.drain("cp-3").pass(4).deleteGuard("cp-3").pass(20);
 
     assertThat(cluster.status().reason()).isEqualTo("NoLongerSafe");
-    assertThat(cluster.status().message()).contains("cp-2 is drained, but may no longer be down");
+    assertThat(cluster.status().message())
+        .contains("cp-2 is drained, but taking it down is no longer safe");
     assertThat(cluster.events).filteredOn(e -> e.startsWith("Warning NoLongerSafe")).hasSize(1);
     assertThat(cluster.uncordon("cp-3").pass(10).status().reason()).isEqualTo("NodeReleased");
   }
@@ -42,8 +43,8 @@ class DrainReportTest {
 
     assertThat(disruption.reason()).isEqualTo("NodeCordoned");
     assertThat(disruption.message())
-        .contains("when its drain has ended")
+        .contains("when its drain has completed")
         .doesNotContain("Uncordon");
-    assertThat(cluster.status().message()).contains("the whole cluster must have been well");
+    assertThat(cluster.status().message()).contains("the whole cluster must have been healthy");
   }
 }

@@ -68,7 +68,9 @@ class RecoveryFileTest {
     replica.errors = List.of("memberID:1 alarm:CORRUPT");
 
     // When, Then
-    assertThat(replica.watch().fileText()).contains("no intact data").doesNotContain("rebuild");
+    assertThat(replica.watch().fileText())
+        .contains("no intact etcd data")
+        .doesNotContain("rebuild");
   }
 
   @ParameterizedTest

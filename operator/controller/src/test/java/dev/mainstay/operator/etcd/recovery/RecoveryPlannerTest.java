@@ -69,7 +69,7 @@ class RecoveryPlannerTest {
 
     // Then
     assertThat(text(plan))
-        .contains("cp-1, which last took part at 2026-11-21T10:01:20Z")
+        .contains("cp-1, which was last in the quorum at 2026-11-21T10:01:20Z")
         .contains("is 5000 entries behind");
   }
 
@@ -99,7 +99,8 @@ class RecoveryPlannerTest {
         new Replica(members).watch().then(TIMEOUT, members - 1, members).plan().orElseThrow();
 
     // Then
-    assertThat(plan.steps().get(1)).startsWith(members == 3 ? "Compare first" : "Try the way");
+    assertThat(plan.steps().get(1))
+        .startsWith(members == 3 ? "Rule out a network partition" : "Try to recover");
     assertThat(text(plan)).contains("start etcd again on 1 of the members");
   }
 
@@ -149,8 +150,8 @@ class RecoveryPlannerTest {
     List<String> steps = replica.watch().then(TIMEOUT, 4, 5, 6, 7).plan().orElseThrow().steps();
 
     // Then
-    assertThat(steps).allMatch(s -> s.length() <= 2048).noneMatch(s -> s.contains("... cut"));
-    assertThat(steps.getLast()).startsWith("When all voters take part again");
+    assertThat(steps).allMatch(s -> s.length() <= 2048).noneMatch(s -> s.contains("... truncated"));
+    assertThat(steps.getLast()).startsWith("When all voters participate again");
   }
 
   private static String text(RecoveryPlan plan) {

@@ -56,7 +56,7 @@ class PerformanceConditionTest {
 
     // Then
     assertThat(performance(seen).message())
-        .startsWith("cp-2: writing the log to disk takes longer than 500 ms")
+        .startsWith("cp-2: WAL fsync takes longer than 500 ms")
         .contains("iostat");
     assertThat(seen.summary()).contains("The disk of a member is slow: see PerformanceHealthy.");
   }
@@ -88,9 +88,7 @@ class PerformanceConditionTest {
     // Then
     Condition condition = performance(prober.status());
     assertThat(condition.reason()).isEqualTo("LeaderChurn");
-    assertThat(condition.message())
-        .contains("The leader changed")
-        .contains("cp-2: writing the log");
+    assertThat(condition.message()).contains("The leader changed").contains("cp-2: WAL fsync");
   }
 
   @Test

@@ -80,8 +80,8 @@ class StatusFactoryTest {
           """
           DAYS, FATE,   CERTIFICATES,        NAMED
           31,   UP,     True Valid,          ''
-          29,   UP,     False Expiring,      cp-1: the certificate that it serves expires within 30 days
-          -1,   HIDDEN, False Expired,       'cp-1, cp-2, cp-3: the certificate that it serves has expired'
+          29,   UP,     False Expiring,      cp-1: its serving certificate expires within 30 days
+          -1,   HIDDEN, False Expired,       'cp-1, cp-2, cp-3: its serving certificate has expired'
           """)
   void expiringAndExpiredCertificatesAreReported(
       int days, Fate fate, String certificates, String named) {

@@ -38,7 +38,7 @@ class LivenessTest {
           UNSTARTED_LEARNER, ,                     true,  true,    delete that Node
           UNSTARTED_LEARNER, ,                     false, false,   leader's metrics
           LEARNER,           ,                     false, true,    it answers
-          LEARNER,           TIMEOUT,              false, true,    connected with it
+          LEARNER,           TIMEOUT,              false, true,    connected to it
           LEARNER,           CREDENTIALS_REJECTED, false, false,   answers with TLS
           """)
   void onlyDeadMemberGetsCommand(

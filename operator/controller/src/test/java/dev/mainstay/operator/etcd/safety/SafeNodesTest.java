@@ -74,7 +74,7 @@ class SafeNodesTest {
           unreadable 2      | The metrics of cp-2 cannot be read
           unreadable 2      | --listen-metrics-urls=http://127.0.0.1:2381
           cordon 2          | The quorum needs cp-1, cp-3 while these nodes are cordoned: cp-2.
-          noApi             | cordons count as they were last seen
+          noApi             | the last known cordon state is used
           unmatch 2; down 3 | no node has the name or an address of these members: cp-2.
           """)
   void messageNamesTheCause(String faults, String text) {

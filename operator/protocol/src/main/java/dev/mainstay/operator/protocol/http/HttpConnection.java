@@ -92,7 +92,7 @@ public final class HttpConnection implements AutoCloseable {
           status = Integer.parseInt(head.group(1));
           total = body + Integer.parseInt(head.group(2));
         } else if (length > LONGEST_HEAD) {
-          throw new IOException("the head of the answer is too long");
+          throw new IOException("the response header is too long");
         }
       }
     }
@@ -106,7 +106,7 @@ public final class HttpConnection implements AutoCloseable {
     InputStream in = socket.getInputStream();
     int got = in.read(read, from, read.length - from);
     if (got < 0) {
-      throw new IOException("the connection ended before the answer");
+      throw new IOException("the connection closed before the response");
     }
     return got;
   }

@@ -13,7 +13,7 @@ public record PoolSlot(int number) {
 
   public PoolSlot {
     if (number < 0 || number >= COUNT) {
-      throw new IllegalArgumentException("no slot of a pool: " + number);
+      throw new IllegalArgumentException("not a pool slot: " + number);
     }
   }
 

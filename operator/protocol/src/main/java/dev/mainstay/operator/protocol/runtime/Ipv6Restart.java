@@ -50,7 +50,7 @@ public final class Ipv6Restart {
       while (!isDue()) {
         Thread.sleep(PAUSE);
       }
-      exit.accept("IPv6 was turned on after this process started: it starts again to use it");
+      exit.accept("IPv6 was enabled after this process started: restarting to use it");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -35,22 +35,22 @@ usage() {
   cat <<TEXT
 Usage: $SELF [COMMAND]
 
-  (none)              Say which way loses least, and list the backups on this node.
+  (none)              List this node's backups, and show which recovery loses the least data.
   plan                Print the commands for all nodes. Changes nothing.
   stop                Stop etcd and the API server. Run it on the OTHER nodes first.
-      --for=NODE      Before "rebuild" on NODE: refuse with a quorum, and stop the kubelet too.
+      --for=NODE      Before "rebuild" on NODE: also stop the kubelet. Refused if etcd has a quorum.
   start               Cancel a stop on this node. Never changes data.
   now [NAME|PATH]     Restore a backup on this node, by default the newest one.
-  rebuild [NODE]      Make a new cluster from this node's data, after the quorum is lost for good.
+  rebuild [NODE]      Create a new cluster from this node's data, after the quorum is permanently lost.
                       With NODE, refuse on any other node.
   rejoin FIRST_NODE   Join the restored node, given by member name or address.
-                      Run it on each other node, one after the other.
-  undo                Take back the last stop, now, rebuild or rejoin on this node.
+                      Run it on each other node, one at a time.
+  undo                Roll back the last stop, now, rebuild or rejoin on this node.
                       It replaces data only within an hour of that command.
-  undo STAMP          Put member.before-STAMP or member.undone-STAMP back, at any time.
+  undo TIMESTAMP      Roll back to member.before-TIMESTAMP or member.undone-TIMESTAMP, at any time.
   etcdctl ARGUMENTS   Run etcdctl against this node's member.
 
-To get deleted objects back while the cluster runs on (these two change nothing in it):
+To recover deleted objects while the cluster is running (neither command changes it):
   read NAME|PATH -- ARGUMENTS   Run kubectl against a backup, such as: get secrets -n shop
   export NAME|PATH NAMESPACE    Write a namespace's objects as files for "kubectl create". Needs jq.
       --output-dir DIRECTORY    A new directory for them, by default ./NAMESPACE-NAME.
@@ -61,7 +61,7 @@ Options of now and rebuild:
   --gone=ADDRESS      Do not check this former member: another machine has its address.
 
 Variables:
-  KUBERNETES_DIR      kubeadm's folder, if it is not /etc/kubernetes.
+  KUBERNETES_DIR      kubeadm's directory, if it is not /etc/kubernetes.
   ETCD_IMAGE          An image with etcd's tools, if neither this node nor etcd's image has them.
   ETCD_MEMBERS        All members as "NAME=PEER_URL ...", if Mainstay's files on this node lack them.
   COPY_DIR            Where read and export unpack the backup, if not beside the backups.
@@ -86,7 +86,7 @@ fail() {
 
 unexpected() {
   ((BASH_SUBSHELL > 0)) ||
-    fail "line $1 failed: $2" "Remove the cause that is shown above, and run the same command again."
+    fail "line $1 failed: $2" "Fix the error above, and run the same command again."
 }
 
 # wait_for LIMIT WHAT REMEDY COMMAND... repeats the command until it succeeds.

@@ -106,7 +106,7 @@ sha256() { sha256sum <"$1" | cut -d ' ' -f 1; }
 require_format() {
   local format
   format=$(value "$1" format)
-  is_number "$format" || fail "$1 is damaged: it names no format." "$2"
+  is_number "$format" || fail "$1 is damaged: it has no format." "$2"
   ((format <= FORMAT)) || fail "$1 has format $format, but this script reads only format $FORMAT." \
     "Use the script of the newer Mainstay that wrote the file. It is on the node that took the" \
     "backup, and in the bucket."
@@ -115,7 +115,7 @@ require_format() {
 verify_backup() {
   local file=$backup_dir/$1.db other="Copy the backup again, or choose another one: $SELF lists them." size
   require_format "$backup_dir/$1.info" "$other"
-  is_number "$(info "$1" revision)" || fail "$1.info is damaged: it names no revision." "$other"
+  is_number "$(info "$1" revision)" || fail "$1.info is damaged: it has no revision." "$other"
   size=$(stat -L -c %s "$file")
   [[ $size == "$(info "$1" bytes)" ]] ||
     fail "$file is damaged: it has $size bytes instead of $(info "$1" bytes)." "$other"
@@ -156,7 +156,7 @@ minors_differ() {
 compare_version() {
   if minors_differ "$(info "$1" "$2")" "$(image_tag "$4")"; then
     warn "the backup is from $3 $(info "$1" "$2"), but $(manifest "$4") starts $(image_tag "$4")." \
-      "A restore changes no version. To go back after a failed upgrade, see docs/restore.md."
+      "A restore changes no version. To roll back after a failed upgrade, see docs/restore.md."
   fi
 }
 
@@ -172,5 +172,5 @@ compare_versions() {
 # With spec.backup.keepDays, Mainstay spares a backup with this mark for a week.
 mark_restored() {
   [[ ! -f $BACKUPS/$1.db ]] || touch "$BACKUPS/$1.restored" ||
-    warn "$1 may soon be deleted like any old backup. To keep it, copy its two files to another folder."
+    warn "$1 may soon be deleted like any old backup. To keep it, copy its two files to another directory."
 }

@@ -77,7 +77,7 @@ require_others_stopped() {
     done
   done | sort -u)
   [[ -z $answers ]] || fail "another member still answers: ${answers//$'\n'/, }." \
-    "Run \"$SELF stop${2:+ $2}\" there, or switch that machine off. Then run this command again." \
+    "Run \"$SELF stop${2:+ $2}\" there, or power off that machine. Then run this command again." \
     "If the address now belongs to a machine outside this cluster, add --gone=ADDRESS."
 }
 

@@ -56,7 +56,7 @@ load_member_list() {
     if read_member_list 2>/dev/null; then return; fi
     wait_for "$CALL_LIMIT" "the member list of $first" "$remedy" read_member_list
   done
-  fail "$first answered only now and then in $attempt attempts." "Run this command again."
+  fail "$first answered only intermittently in $attempt attempts." "Run this command again."
 }
 
 # A call that timed out may have had its effect, so these three read the list before each attempt.

@@ -24,7 +24,7 @@ read_node() {
   [[ ! -f $BACKUPS/cluster.info ]] || require_format "$BACKUPS/cluster.info" "Copy it from another node."
   is_kubeadm_node || fail "etcd is external, or $LIVE has no etcd.yaml and kube-apiserver.yaml." \
     "For external etcd, \"$SELF plan\" prints the steps. On a new machine, run kubeadm first." \
-    "If kubeadm's files are in another folder, set KUBERNETES_DIR."
+    "If kubeadm's files are in another directory, set KUBERNETES_DIR."
   local yaml folder mount
   yaml=$(manifest etcd)
   member=$(flag etcd name)
@@ -64,10 +64,10 @@ require_programs() {
 prepare_change() {
   require_programs awk df du flock grep od sed sha256sum stat sync timeout
   [[ ! -d $KUBERNETES_DIR || -w $KUBERNETES_DIR && -r $HERE ]] ||
-    fail "you may not change $KUBERNETES_DIR." "Run this command as root."
+    fail "no permission to change $KUBERNETES_DIR." "Run this command as root."
   if [[ -d $KUBERNETES_DIR ]]; then
     exec 9<"$KUBERNETES_DIR"
-    flock -w 6 9 || fail "another restore command is running on this node." "Wait for it to end."
+    flock -w 6 9 || fail "another restore command is running on this node." "Wait for it to finish."
   fi
   read_node
   require_listed
@@ -126,7 +126,7 @@ end_processes() {
           "Remove copies of their manifests from $LIVE, or reboot. Then run this command again."
       if ((SECONDS - start >= 5)) && [[ $signal == TERM ]]; then
         signal=KILL
-        say "  Killing process ${pids[*]}, which did not end within 5 s."
+        say "  Killing process ${pids[*]}, which did not exit within 5 s."
       fi
       kill -s "$signal" "${pids[@]}" 2>/dev/null || true
     fi

@@ -110,8 +110,8 @@ require_tools() {
     use_tools_of_image "$1" || use_tools "$BACKUPS/bin" "$1"
   else
     use_tools "$BACKUPS/bin" "$1" || use_tools_of_image "$1"
-  fi || fail "found no usable tools of etcd in $BACKUPS/bin or in the image ${ETCD_IMAGE:-$(image_of etcd)}." \
-    "This run has stopped nothing. Copy the folder bin from another control-plane node, or name an" \
+  fi || fail "found no usable etcd tools in $BACKUPS/bin or in the image ${ETCD_IMAGE:-$(image_of etcd)}." \
+    "This run has stopped nothing. Copy the directory bin from another control-plane node, or name an" \
     "image with etcdutl and etcd's minor version: export ETCD_IMAGE=registry.k8s.io/etcd:3.6.5-0"
 }
 

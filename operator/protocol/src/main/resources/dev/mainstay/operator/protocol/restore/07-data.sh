@@ -87,7 +87,7 @@ set_aside() {
 list_set_aside() {
   local folder
   for folder in "$data"/member.{before,undone}-*; do
-    say "${folder##*/} has data of $(changed_at "$folder/snap/db"). To put it back: $SELF undo ${folder##*-}"
+    say "${folder##*/} has data from $(changed_at "$folder/snap/db"). To roll back to it: $SELF undo ${folder##*-}"
   done
 }
 
@@ -100,7 +100,7 @@ require_room() {
   [[ ! -d $staging ]] || free=$((free + $(du -sk "$staging" | cut -f 1)))
   ((free * 1024 >= needed)) ||
     fail "$folder has $(megabytes $((free * 1024))) free, but the restore needs $(megabytes "$needed")." \
-      "Make room, for example by moving old member.* folders from $data to another disk."
+      "Free some space, for example by moving old member.* directories from $data to another disk."
 }
 
 # Watches must never see a revision twice. The clock keeps the new revision above that of an

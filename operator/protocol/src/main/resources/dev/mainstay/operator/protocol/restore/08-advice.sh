@@ -61,15 +61,15 @@ compare_sources() {
   elif [[ ! -f $data/member/snap/db ]]; then
     say "2. This node has no data. If no other member has any, $now"
   elif [[ -z $backup ]]; then
-    say "2. If they are gone for good, $rebuild"
+    say "2. If they are permanently gone, $rebuild"
   else
     own=$(own_revision 2>/dev/null) || own=''
     saved=$(info "$backup" revision)
     if is_above "$saved" "$own"; then
-      say "2. If they are gone for good, $now" \
+      say "2. If they are permanently gone, $now" \
         "   This member's data is older: it has revision $own, and the backup has $saved."
     else
-      say "2. If they are gone for good, $rebuild" \
+      say "2. If they are permanently gone, $rebuild" \
         "   Its revision is ${own:-unknown}, and that of the newest backup here is $saved." \
         "3. If this member's data is wrong, or it had dropped out before that backup, $now"
     fi
@@ -87,13 +87,13 @@ advise() {
   fi
   if [[ -n $hosts ]]; then
     say "etcd has a quorum at ${hosts//$'\n'/, }. Restore a backup only if its data is wrong or lost." \
-      "To get deleted objects back without a restore: $SELF export NAME NAMESPACE"
+      "To recover deleted objects without a restore: $SELF export NAME NAMESPACE"
     [[ -f $LIVE/etcd.yaml ]] ||
       say "This node is stopped. After a restore there, it needs \"rejoin\"; otherwise \"start\"."
     return
   fi
   others=$(other_members '' | awk '!seen[$2]++ { printf "%s%s", (n++ ? ", " : ""), $1 }')
-  say "No quorum of etcd is seen from here. Take the first way that is possible; it loses least:" \
+  say "This node sees no etcd quorum. Use the first possible option; it loses the least data:" \
     "1. Start the members with the data they have${others:+ (the others are $others)}. That loses nothing."
   [[ -f $LIVE/etcd.yaml ]] || say "   This node was stopped. \"$SELF start\" starts it again."
   compare_sources

@@ -3,11 +3,11 @@
 
 # print_steps BACKUP STOP WHAT COMMAND
 print_steps() {
-  say "1. Stop etcd and the API server on the other nodes. Switch off a machine that you cannot reach."
+  say "1. Stop etcd and the API server on the other nodes. Power off a machine that you cannot reach."
   on_other_nodes "$1" "$SELF $2"
   say "2. $3. The API works again after this step." \
     "  $SELF $4    # on this node, $member" \
-    "3. Let the other nodes join, one after the other. For a new machine use kubeadm join."
+    "3. Rejoin the other nodes, one at a time. For a new machine use kubeadm join."
   on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")"
 }
 
@@ -21,12 +21,12 @@ plan_kubeadm() {
   say "From a backup:"
   print_steps "$1" stop "Restore the backup" "now $name"
   if [[ -f $data/member/snap/db ]]; then
-    say "" "Or from this member's data, if the quorum is lost for good. \"$SELF\" says which loses less."
-    print_steps '' "stop --for=$(host_of "$client_url")" "Make a new cluster from the data" rebuild
+    say "" "Or from this member's data, if the quorum is permanently lost. \"$SELF\" shows which loses less data."
+    print_steps '' "stop --for=$(host_of "$client_url")" "Create a new cluster from the data" rebuild
   fi
-  say "" "Start a machine that was off without its network, and run step 1 on its console." \
+  say "" "If a machine was powered off, boot it disconnected from the network, and run step 1 on its console." \
     "To cancel before step 2, run \"$SELF start\" on the stopped nodes." \
-    "To take a restore back, run \"$SELF undo\" on every node. After an hour, it asks for a stamp."
+    "To roll back a restore, run \"$SELF undo\" on every node. After an hour, it requires a timestamp."
 }
 
 plan_systemd() {
@@ -39,7 +39,7 @@ plan_systemd() {
   done < <(if [[ -n $(known_members '') ]]; then known_members ''; else known_members "$1"; fi)
   cat <<TEXT
 etcd is not a kubeadm pod on this node, so you run the steps yourself. They assume the unit
-etcd.service and the folder /var/lib/etcd. Check both, and check the list of members.
+etcd.service and the directory /var/lib/etcd. Check both, and check the list of members.
 
 1. Copy these two files to the same place on every etcd machine:
   $file

@@ -6,7 +6,7 @@ confirm() {
   [[ ! -r $KUBERNETES_DIR/admin.conf ]] ||
     name=$(sed -n '/^clusters:/,/^[a-z]/s/^[ -] name: *//p' "$KUBERNETES_DIR/admin.conf" |
       sed -n 1p | tr -d "\"'")
-  printf "To go on, type the cluster's name (%s): " "${name:=kubernetes}"
+  printf "To continue, type the cluster's name (%s): " "${name:=kubernetes}"
   read -r answer || true
   [[ $answer == "$name" ]] || fail "that is not the cluster's name. Nothing was changed." \
     "Run this command again and type \"$name\", or add --yes."
@@ -26,7 +26,7 @@ command_stop() {
   if (($# == 1)); then
     # From the closed port, "rebuild" can tell that nothing starts etcd here again.
     timeout "$STOP_LIMIT" systemctl stop kubelet ||
-      fail '"systemctl stop kubelet" failed.' "etcd is stopped. Stop the kubelet yourself, and go on."
+      fail '"systemctl stop kubelet" failed.' "etcd is stopped. Stop the kubelet yourself, and continue."
     say "The kubelet is stopped until \"rejoin\" or \"start\". Its other pods keep running."
   fi
   say "etcd and the API server are stopped, also after a reboot. The data is unchanged." \
@@ -63,7 +63,7 @@ start_restored() {
   start_api_server
   say "" "Restored $2. The API works again, and this node is the only etcd member."
   others=$(on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")")
-  [[ -z $others ]] || say "Let the other nodes join, one after the other:" "$others"
+  [[ -z $others ]] || say "Rejoin the other nodes, one at a time:" "$others"
   say "Add new machines with kubeadm join." \
     "If a running node is missing in \"kubectl get nodes\", see docs/replace-node.md#when-a-node-registers-again."
   step 'done'
@@ -81,8 +81,8 @@ swap_in_backup() {
   require_room "$(info "$backup" bytes)"
   require_others_stopped "$backup"
   require_tools restore
-  say "The cluster goes back to $(info "$backup" time) and loses all changes of the last $(age "$backup")." \
-    "Pods that were created since then are killed. Volumes that were created since then stay behind."
+  say "The cluster rolls back to $(info "$backup" time) and loses all changes of the last $(age "$backup")." \
+    "Pods that were created since then are killed. Volumes that were created since then are orphaned."
   if journal_is now 'done'; then
     warn "the restore of $(journal backup) that began here at $(journal stamp) has finished." \
       "This would be another one. If the other nodes are still stopped, they need \"rejoin\"."
@@ -92,9 +92,9 @@ swap_in_backup() {
   choose_stamp
   if in_swap; then step prepare; fi
   mark_restored "$backup"
-  say "Restoring beside the current data. When the backup was proven, this took $(restore_time "$backup") ..."
+  say "Restoring beside the current data. When the backup was verified, this took $(restore_time "$backup") ..."
   restore_to_staging "$backup_dir/$backup.db" "$(info "$backup" revision)" \
-    "This run has stopped nothing. Remove the cause, or choose another backup."
+    "This run has stopped nothing. Fix the error, or choose another backup."
   # The question and the restore may have taken long.
   if $ask; then require_others_stopped "$backup"; fi
   begin now swap "$backup"
@@ -154,8 +154,8 @@ swap_in_own_data() {
   option=--for=$(host_of "$client_url")
   choose_stamp
   [[ -e $data/member ]] || ! in_swap || file=$data/member.before-$stamp/snap/db
-  [[ -f $file ]] || fail "this node has no data of etcd: $file is missing." "Use another node or a backup."
-  [[ -n $(known_members '') ]] || fail "the members are unknown, so nothing shows that the others are stopped." \
+  [[ -f $file ]] || fail "this node has no etcd data: $file is missing." "Use another node or a backup."
+  [[ -n $(known_members '') ]] || fail "the members are unknown, so the script cannot check that the others are stopped." \
     "Name all of them: export ETCD_MEMBERS='$member=$peer_urls NAME=PEER_URL ...'"
   require_room "$(stat -L -c %s "$file")"
   require_no_quorum
@@ -163,7 +163,7 @@ swap_in_own_data() {
   require_kubelets_stopped
   require_tools restore
   say "The new cluster has the data of $member, and loses what only the other members had." \
-    "They must be off or stopped: a node that is only cut off from them looks the same from here."
+    "They must be off or stopped: a network partition looks the same from here."
   if $ask; then confirm; fi
 
   begin now prepare "$OWN_DATA"
@@ -190,7 +190,7 @@ command_rebuild() {
   unfinished=$(unfinished_command)
   [[ ${unfinished:-rebuild} == rebuild ]] ||
     fail "\"restore $unfinished\" has not finished here, so the data may not be this member's own." \
-      "Run it again, or take it back with: $SELF undo"
+      "Run it again, or roll it back with: $SELF undo"
   if swapped_in; then
     say "Finishing the rebuild that began at $(journal stamp). Its data is in place."
     require_tools etcdctl

@@ -23,7 +23,7 @@ join_as_learner() {
   # A plan that is pasted as a whole gets here although "stop --for" has refused.
   if [[ $own_role == absent ]] && quorum_at "$(host_of "$client_url")"; then
     fail "etcd has a quorum here, in another cluster than $first. Nothing was changed." \
-      "Check which cluster has the right data. To give up this node's, run \"$SELF stop\", then this command again."
+      "Check which cluster has the right data. To discard this node's data, run \"$SELF stop\", then this command again."
   fi
   choose_stamp
   begin rejoin swap

@@ -16,9 +16,9 @@ require_still_member() {
   for host in $(hosts_with_quorum); do
     first=$(client_url_at "$host")
     if read_member_list 2>/dev/null && [[ $own_role == absent ]]; then
-      fail "etcd has a quorum at $host, and this node is no member of it. Nothing was changed." \
+      fail "etcd has a quorum at $host, and this node is not a member of it. Nothing was changed." \
         "To join that cluster: $SELF rejoin $host" \
-        "To take its restore back, run \"$SELF undo\" there first."
+        "To roll back its restore, run \"$SELF undo\" there first."
     fi
   done
 }
@@ -28,7 +28,7 @@ command_start() {
   [[ -z $(unfinished_command) ]] || report_unfinished
   if [[ ! -f $LIVE/etcd.yaml ]]; then
     [[ -d $data/member ]] ||
-      fail "$data/member is missing, so etcd could begin an empty cluster. Nothing was changed." \
+      fail "$data/member is missing, so etcd could start an empty cluster. Nothing was changed." \
         "This node needs \"rejoin\" or \"now\"." "$(list_set_aside)"
     require_still_member
   fi
@@ -51,14 +51,14 @@ refuse_without_stamp() {
     "  Current data: $current" \
     "  Old data:     last written at $(changed_at "$data/member.before-$stamp/snap/db")" \
     "To cancel a stop, run this on the stopped node: $SELF start" \
-    "To go back to the old data and lose all later changes, each node needs its own stamp. Here: $SELF undo $stamp"
+    "To roll back to the old data and lose all later changes, each node needs its own timestamp. Here: $SELF undo $stamp"
 }
 
 # put_back [STAMP]
 put_back() {
   local old=$data/member.before-$stamp undone=$data/member.undone-$stamp
   [[ -d $old || -d $undone ]] ||
-    fail "there is no old data to put back: $old does not exist." \
+    fail "there is no old data to roll back to: $old does not exist." \
       "Nothing was changed. To reach another state, use \"now\" with another backup, or \"rejoin\"." \
       "To cancel a stop: $SELF start" "$(list_set_aside)"
   [[ -n ${1:-} ]] || journal_is_recent || refuse_without_stamp
@@ -68,7 +68,7 @@ put_back() {
     mv -T "$undone" "$old"
     sync "$data"
   fi
-  say "Putting back the data of $(changed_at "$old/snap/db") ..."
+  say "Rolling back to the data from $(changed_at "$old/snap/db") ..."
   begin undo swap
   park
   set_aside "member.undone-$(new_stamp)"
@@ -78,7 +78,7 @@ put_back() {
 
 command_undo() {
   [[ $# -le 1 && ${1:-0} =~ ^[0-9TZ]+$ ]] ||
-    fail "undo takes at most one time stamp, such as 20261227T091500Z." "See: $SELF help"
+    fail "undo takes at most one timestamp, such as 20261227T091500Z." "See: $SELF help"
   prepare_change
   stamp=${1:-$(journal stamp)}
   if [[ $stamp != "$(journal stamp)" ]] || ! nothing_to_put_back; then
@@ -92,9 +92,9 @@ command_undo() {
   start_pods
   if [[ $(journal command) == undo ]]; then
     say "The old data is back, and the kubelet starts etcd and the API server." \
-      "Run \"$SELF undo${1:+ STAMP}\" on every other control-plane node too: etcd needs a majority." \
-      "Each node has stamps of its own, and $SELF lists them." \
-      "The revision goes back, which watches do not notice. So when the API works, run" \
+      "Run \"$SELF undo${1:+ TIMESTAMP}\" on every other control-plane node too: etcd needs a majority." \
+      "Each node has its own timestamps, and $SELF lists them." \
+      "The revision decreases, which watches do not detect. So when the API works, run" \
       "\"systemctl restart kubelet\" on every node, and restart the pods that watch the API."
     step 'done'
   else

@@ -50,7 +50,7 @@ require_room_for_copy() {
   say "The copy needs up to $(megabytes "$memory") of memory, and $(megabytes "$disk") in $COPY_DIR."
   require_memory "$memory"
   require_disk "$COPY_DIR" "$disk" \
-    "Make room, or set COPY_DIR to a directory on another disk. COPY_DIR=/dev/shm uses memory instead."
+    "Free some space, or set COPY_DIR to a directory on another disk. COPY_DIR=/dev/shm uses memory instead."
 }
 
 # Root will run this program, and any pod can start a process with the API server's arguments.
@@ -74,10 +74,10 @@ api_server_program() {
 # etcd is opened as file 5 and the API server as 6, so that they outlast a restart of their pods.
 open_programs() {
   local folder api remedy="Wait until it runs, or copy $backup.db and $backup.info to another control-plane node."
-  folder=$(programs_of_member) || fail "etcd does not run on this node, and the copy needs its program." "$remedy"
-  api=$(api_server_program) || fail "the API server does not run on this node, and the copy needs its program." "$remedy"
+  folder=$(programs_of_member) || fail "etcd does not run on this node, and the temporary copy needs its binary." "$remedy"
+  api=$(api_server_program) || fail "the API server does not run on this node, and the temporary copy needs its binary." "$remedy"
   exec 5<"$folder/etcd" 6<"$api"
   use_tools "$folder" restore || use_tools "$BACKUPS/bin" restore ||
-    fail "found no usable tools of etcd in $BACKUPS/bin or in the image $(image_of etcd)." \
+    fail "found no usable etcd tools in $BACKUPS/bin or in the image $(image_of etcd)." \
       "Copy the directory bin from another control-plane node."
 }

@@ -19,7 +19,7 @@ remove_copy() {
 
 # temporary_directory LABEL PATH
 temporary_directory() {
-  mkdir -- "$2" || fail "cannot create $2." "Remove the cause that is shown above, or choose another directory."
+  mkdir -- "$2" || fail "cannot create $2." "Fix the error above, or choose another directory."
   ln -s "$(readlink -f -- "$2")" "$COPY_RUN/$1.remove"
 }
 
@@ -74,7 +74,7 @@ await_copy() {
     if [[ ! -e /proc/$2 ]]; then
       wait "$2" || status=$?
       ((status != 137)) || fail "the copy's $1 was killed, probably because memory ran out." "Free some memory, and try again."
-      fail "the copy's $1 has ended: $(last_words "$COPY_RUN/$1.log" 3)" "$3"
+      fail "the copy's $1 exited: $(last_words "$COPY_RUN/$1.log" 3)" "$3"
     fi
     ((SECONDS - start < START_LIMIT)) || fail "the copy's $1 is not ready after $START_LIMIT s: $(last_words "$COPY_RUN/answer" 1)" \
       "$(last_words "$COPY_RUN/$1.log" 3)" "$3"
@@ -173,7 +173,7 @@ start_copy_api_server() {
 start_copy() {
   require_stacked_etcd "$1"
   require_programs "${@:2}" kubectl ip unshare nsenter nice awk df flock grep od sed sha256sum stat timeout
-  [[ -w ${COPY_RUN%/*} ]] || fail "you may not write to ${COPY_RUN%/*}." "Run this command as root."
+  [[ -w ${COPY_RUN%/*} ]] || fail "no permission to write to ${COPY_RUN%/*}." "Run this command as root."
   [[ $COPY_DIR == /* && -d $COPY_DIR ]] || fail "COPY_DIR ($COPY_DIR) is not the absolute path of a directory." "Correct it."
   read_node
   lock_copy

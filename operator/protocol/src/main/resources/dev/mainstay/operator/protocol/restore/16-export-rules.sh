@@ -29,10 +29,10 @@ def why_left_out:
   elif .metadata.deletionTimestamp then "it was being deleted"
   elif id == "Job.batch" then "it would run again"
   elif id == "Pod" and (.status.phase == "Succeeded" or .status.phase == "Failed") then "it had finished"
-  elif controller and id != "Secret" then "it belongs to its \(controller), whose controller makes it again"
-  elif id == "Lease.coordination.k8s.io" then "its holder makes it again"
+  elif controller and id != "Secret" then "it belongs to its \(controller), whose controller recreates it"
+  elif id == "Lease.coordination.k8s.io" then "its holder recreates it"
   elif is_default_account or (id == "ConfigMap" and .metadata.name == "kube-root-ca.crt")
-    or (id == "Endpoints" and has_selector) then "Kubernetes makes it again"
+    or (id == "Endpoints" and has_selector) then "Kubernetes recreates it"
   else null end;
 
 # What pods need comes before them, and claims come before the StatefulSet that would make empty ones.

@@ -18,7 +18,7 @@ fetch_all() {
 }
 
 # Indented JSON is about twice as large.
-require_room_for_files() { require_disk "$draft" $((2 * $1)) "Make room, or choose another disk with --output-dir."; }
+require_room_for_files() { require_disk "$draft" $((2 * $1)) "Free some space, or choose another disk with --output-dir."; }
 
 must_fetch() { fetch_all "$@" || fail "cannot read $1 from $backup: $(last_words "$work/error" 1)" "$OLD_KEY_REMEDY"; }
 
@@ -84,7 +84,7 @@ export_built_in_kinds() {
   done <"$work/kinds"
   say "all Events: they describe the old objects" >>"$work/left"
   must_fetch /apis/apiregistration.k8s.io/v1/apiservices 'select(.spec.service) | .metadata.name' >"$work/objects"
-  tr -d '"' <"$work/objects" | harmless | sed 's/.*/all of &: another server has this aggregated API/' >>"$work/left"
+  tr -d '"' <"$work/objects" | harmless | sed 's/.*/all of &: another server provides this aggregated API/' >>"$work/left"
 }
 
 # section TITLE FILE
@@ -97,7 +97,7 @@ write_report() {
   say '#!/bin/sh' 'cd -- "$(dirname -- "$0")" || exit' "$(<"$work/commands")" >"$draft/create.sh"
   {
     say "Exported ${#files[@]} objects of the namespace $namespace, as of $(info "$backup" time) ($backup)."
-    section "Left out (the directory left-out has the single objects):" "$work/left"
+    section "Left out (the directory left-out has the individual objects):" "$work/left"
     section "COULD NOT BE READ, so the export is incomplete:" "$work/unread"
     if [[ -s $work/unread ]] && cannot_decrypt; then say "$OLD_KEY_REMEDY"; fi
     section "Check:" "$work/note"

@@ -242,6 +242,6 @@ final class BackupRound {
       pod.getSpec().setPriorityClassName(null);
       refusal = backups.pods().create(pod);
     }
-    return refusal.map(why -> "the API server has refused the pod: " + why);
+    return refusal.map(why -> "the API server rejected the pod: " + why);
   }
 }

@@ -18,7 +18,8 @@ public interface DrainGuard {
               topology.getSpec().guardsDrains()
                   ? DrainReport.inactive(
                       DrainReason.MAINTENANCE_DISABLED,
-                      "No node has a guard, because spec.disruption.guard needs more rights. Upgrade the chart with maintenance.enabled=true.")
+                      "No node has a guard pod, because spec.disruption.guard needs more"
+                          + " permissions. Upgrade the chart with maintenance.enabled=true.")
                   : null);
 
   /** Reads and decides, but changes nothing. */

@@ -74,7 +74,7 @@ public record CureCalls(EtcdClient client, int clusters, List<Target> members) {
               .localMembers(url, READ)
               .members()
               .equals(members.stream().map(Target::member).toList())) {
-        return Reading.failed(id, target.title(), "has another member list");
+        return Reading.failed(id, target.title(), "reports a different member list");
       }
       Space told = status.space();
       var space =

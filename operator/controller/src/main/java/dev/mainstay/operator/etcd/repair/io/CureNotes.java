@@ -55,7 +55,7 @@ public final class CureNotes {
     try {
       parse(Files.readString(file)).ifPresent(kept -> cures.putAll(kept.cures()));
     } catch (IOException e) {
-      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no kept cure");
+      LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("no saved NOSPACE recovery state");
     }
   }
 
@@ -81,7 +81,8 @@ public final class CureNotes {
     } catch (IOException e) {
       LOG.atWarn()
           .addKeyValue("error", RootCause.of(e))
-          .log("cure not kept on disk; a restart may repeat its last step");
+          .log(
+              "cannot save the NOSPACE recovery state to disk; a restart may repeat its last step");
     }
   }
 

@@ -48,7 +48,7 @@ public final class CureRunner {
   private final Function<EtcdClient, CureCalls> calls;
   private final Dependencies with;
   private final CurePeers peers;
-  private final LoopGuard guard = new LoopGuard("cure of a full database");
+  private final LoopGuard guard = new LoopGuard("NOSPACE recovery");
   private final long created;
   private boolean apiSeen;
   private @Nullable Long queuedSince;
@@ -139,7 +139,8 @@ public final class CureRunner {
             : null;
     switch (step) {
       case CureStep.Wait(String text) -> progress = text;
-      case CureStep.Queue _ -> progress = "Mainstay is about to cure it. " + Cure.HANDS_OFF;
+      case CureStep.Queue _ ->
+          progress = "Mainstay is about to start NOSPACE recovery. " + Cure.HANDS_OFF;
       case CureStep.Note(Cure cure) -> {
         note(cure);
         return true;

@@ -53,7 +53,7 @@ public final class RepairJournal {
         .log(repair.message());
     if (repair.result() != Result.Running) {
       Counter.builder("mainstay.etcd.repairs")
-          .description("Repairs of etcd that this replica has ended")
+          .description("Repairs of etcd that this replica has finished")
           .tags(
               "topology", topology, "type", repair.type().name(), "result", repair.result().name())
           .register(registry)
@@ -98,7 +98,9 @@ public final class RepairJournal {
         }
         forget(entry);
       } catch (KubernetesClientException e) {
-        LOG.atDebug().addKeyValue("error", RootCause.of(e)).log("repair not in the status yet");
+        LOG.atDebug()
+            .addKeyValue("error", RootCause.of(e))
+            .log("repair not yet recorded in the status");
         return;
       }
     }

@@ -32,7 +32,7 @@ public record Cure(
   public static final Cure NONE = new Cure(Instant.EPOCH, Phase.OVER, "", List.of(), null, "");
 
   /** A person who defragments another member at the same time takes the quorum away. */
-  public static final String HANDS_OFF = "Wait, and run none of this page's commands meanwhile.";
+  public static final String HANDS_OFF = "Wait, and do not run this page's commands meanwhile.";
 
   /** The {@code error} of a call whose connection ended before etcd had answered. */
   public static final String CUT_OFF = "the connection to the member ended during the call";
@@ -77,8 +77,7 @@ public record Cure(
   }
 
   static Cure begin(Instant now) {
-    return new Cure(
-        now, Phase.RUNNING, "The cure of the full database begins.", List.of(), null, "");
+    return new Cure(now, Phase.RUNNING, "Starting NOSPACE recovery.", List.of(), null, "");
   }
 
   /** Whether the alarm that it was begun for may still be active. */

@@ -26,7 +26,7 @@ final class CureGates {
   }
 
   private static Optional<String> waits(Optional<String> reason) {
-    return reason.map(text -> "Mainstay does not cure it now: " + text + ".");
+    return reason.map(text -> "Automatic NOSPACE recovery is blocked: " + text + ".");
   }
 
   private static Optional<String> stopFile(CureFacts facts) {
@@ -76,7 +76,7 @@ final class CureGates {
     Optional<String> risk = Defragmentation.risk(member.version());
     return risk.isPresent() || member.space().quota() > 0
         ? risk
-        : Optional.of("tells its quota neither in its status nor in its metrics");
+        : Optional.of("reports its quota neither in its status nor in its metrics");
   }
 
   private static Optional<String> recentCure(CureFacts facts) {
@@ -92,7 +92,7 @@ final class CureGates {
         .max(Comparator.naturalOrder())
         .map(
             began ->
-                "it begins one cure an hour, the next at %s. Find the client that fills the database"
+                "it runs at most once an hour, next at %s. Find the client that fills the database"
                     .formatted(began.plus(BETWEEN_CURES)));
   }
 }

@@ -52,13 +52,15 @@ public final class CurePlanner {
     if (cure.phase() != Phase.RUNNING || cure.sent(Call.Kind.DISARM) == 0) {
       return new CureStep.Note(
           cure.in(
-              Phase.OVER, "The cure was not finished: somebody else has ended the alarm NOSPACE."));
+              Phase.OVER,
+              "NOSPACE recovery was not completed: the alarm was disarmed externally."));
     }
     long largest = facts.members().stream().mapToLong(m -> m.space().size()).max().orElse(0);
     return new CureStep.Note(
         cure.in(
             Phase.CURED,
-            "The full database is cured, and etcd takes writes again. Members defragmented: %d of %d. The largest file has %d MiB."
+            ("NOSPACE recovery succeeded, and etcd accepts writes again. Members defragmented: %d"
+                    + " of %d. The largest file has %d MiB.")
                 .formatted(cure.sent(Call.Kind.DEFRAGMENT), facts.members().size(), mib(largest))));
   }
 
@@ -104,8 +106,10 @@ public final class CurePlanner {
     return new CureStep.Note(
         cure.in(
             Phase.TOO_LARGE,
-            ("The cure has stopped: the data itself is too large. After a compaction, %s uses %d MiB of its quota of %d MiB."
-                    + " Delete objects or raise --quota-backend-bytes; below %d %% the cure begins again. See docs/full-database.md#the-data-is-too-large.")
+            ("NOSPACE recovery has stopped: the data itself is too large. After a compaction, %s"
+                    + " uses %d MiB of its quota of %d MiB. Delete objects or raise"
+                    + " --quota-backend-bytes; below %d %% the recovery starts again. See"
+                    + " docs/full-database.md#the-data-is-too-large.")
                 .formatted(
                     member.title(),
                     mib(member.space().inUse()),
@@ -155,14 +159,15 @@ public final class CurePlanner {
   private CureStep repeatable(Call call, String doing, String failure) {
     return cure.sent(call.kind()) < TRIES
         ? new CureStep.Send(cure.sending(call, doing), call)
-        : fail(failure + " in " + TRIES + " tries", "Look into etcd's log");
+        : fail(failure + " in " + TRIES + " tries", "Check etcd's log");
   }
 
   private CureStep fail(String what, String remedy) {
     return new CureStep.Note(
         cure.in(
             Phase.FAILED,
-            "The cure has failed, and is not repeated: %s%s. %s, and take the steps on the status page. See docs/full-database.md#the-cure-has-failed."
+            ("NOSPACE recovery failed and will not be retried: %s%s. %s, and follow the steps on"
+                    + " the status page. See docs/full-database.md#the-cure-has-failed.")
                 .formatted(what, cure.error().isEmpty() ? "" : " (" + cure.error() + ")", remedy)));
   }
 }

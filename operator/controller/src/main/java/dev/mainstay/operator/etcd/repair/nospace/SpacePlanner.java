@@ -87,12 +87,13 @@ public final class SpacePlanner {
     Optional<StateChange> end =
         history.stream().skip(full).filter(change -> WRITABLE.contains(change.to())).findFirst();
     if (end.isEmpty()) {
-      return Optional.of("The database was full, and it is not known yet whether that has ended.");
+      return Optional.of(
+          "The database was full, and it is not known yet whether it has recovered.");
     }
     return end.filter(change -> now.isBefore(change.time().plus(KEPT)))
         .map(
             change ->
-                "The alarm NOSPACE has ended. The steps stay here for %d minutes."
+                "The alarm NOSPACE is cleared. The steps stay here for %d minutes."
                     .formatted(KEPT.toMinutes()));
   }
 
@@ -127,7 +128,7 @@ public final class SpacePlanner {
         step(anywhere + "check that the list of alarms stays empty for ten seconds.", any, CHECK));
     steps.add(
         new Step(
-            "If the alarm is back, a member was left out, or the data itself is too large. Then"
+            "If the alarm is back, a member was skipped, or the data itself is too large. Then"
                 + " delete objects that you do not need (docs/full-database.md), or "
                 + raiseQuota()
                 + ". Begin again with step 2.",
@@ -153,9 +154,9 @@ public final class SpacePlanner {
     return step(
         (targets.stacked() ? "On " : "At ")
             + member.title()
-            + ", defragment the member. It answers nothing meanwhile, and needs free disk space for"
-            + " a copy of its data. If it is down, go on, and do this when it is back."
-            + " If it restarts meanwhile, see docs/etcd-repairs.md#a-slow-defragmentation.",
+            + ", defragment the member. It is unresponsive meanwhile, and needs free disk space"
+            + " for a copy of its data. If it is down, continue, and do this when it is back. If"
+            + " it restarts meanwhile, see docs/etcd-repairs.md#a-slow-defragmentation.",
         targets.stacked() ? Etcdctl.onNode(targets, member) : Etcdctl.of(targets, member),
         DEFRAGMENT);
   }
@@ -184,7 +185,7 @@ public final class SpacePlanner {
           case RKE2 -> rancherQuota("rke2", "rke2-server");
           case OTHER -> "restart etcd with a larger --quota-backend-bytes";
         };
-    return where + ", for one member after the other";
+    return where + ", one member at a time";
   }
 
   private static String rancherQuota(String distribution, String service) {

@@ -51,12 +51,12 @@ class CureTest {
           """
           CASE             | CHANGES                       | RESULT    | TEXT
           nothing          | compact cp-2 cp-3 cp-1 disarm | Succeeded | 3 of 3. The largest file has 30 MiB
-          data 79          | compact cp-2 cp-3 cp-1 disarm | Succeeded | cured
-          drops 2          | compact cp-2 cp-3 cp-1 disarm | Succeeded | cured
-          version 3.5.23   | compact cp-2 cp-3 cp-1 disarm | Succeeded | cured
-          version 3.7.0    | compact cp-2 cp-3 cp-1 disarm | Succeeded | cured
-          quota-in-metrics | compact cp-2 cp-3 cp-1 disarm | Succeeded | cured
-          leader 2         | compact cp-1 cp-3 cp-2 disarm | Succeeded | cured
+          data 79          | compact cp-2 cp-3 cp-1 disarm | Succeeded | accepts writes again
+          drops 2          | compact cp-2 cp-3 cp-1 disarm | Succeeded | accepts writes again
+          version 3.5.23   | compact cp-2 cp-3 cp-1 disarm | Succeeded | accepts writes again
+          version 3.7.0    | compact cp-2 cp-3 cp-1 disarm | Succeeded | accepts writes again
+          quota-in-metrics | compact cp-2 cp-3 cp-1 disarm | Succeeded | accepts writes again
+          leader 2         | compact cp-1 cp-3 cp-2 disarm | Succeeded | accepts writes again
           quota 200        | disarm                        | Succeeded | 0 of 3
           data 80          | compact                       | Failed    | cp-2 uses 80 MiB of its quota of 100 MiB
           no-room 3        | compact cp-2 cp-3             | Failed    | cp-3 did not shrink its file (no space left
@@ -105,9 +105,9 @@ class CureTest {
           corrupt            | CORRUPT
           down 3             | cp-3 cannot be read (no answer in time)
           learner            | cp-1 is a learner
-          old-list           | another member list
+          old-list           | a different member list
           two-clusters       | different clusters
-          quota 0            | tells its quota neither
+          quota 0            | reports its quota neither
           version 3.4.40     | cp-3 runs etcd 3.4.40
           version 3.5.22     | can damage data
           version 3.6.4      | can damage data
@@ -229,7 +229,7 @@ class CureTest {
     cluster.pass(10);
 
     // Then
-    assertThat(early).allMatch(page -> page.contains("the next at 2026-01-01T11:00:00Z"));
+    assertThat(early).allMatch(page -> page.contains("next at 2026-01-01T11:00:00Z"));
     assertThat(etcd.changes).isEqualTo(WHOLE);
     assertThat(cluster.lines()).hasSize(2).noneMatch(line -> line.result() == Result.Running);
   }

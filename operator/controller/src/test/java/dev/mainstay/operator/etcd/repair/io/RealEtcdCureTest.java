@@ -71,7 +71,7 @@ class RealEtcdCureTest {
           .singleElement()
           .extracting(Repair::message)
           .asString()
-          .contains("is cured");
+          .contains("NOSPACE recovery succeeded");
       await()
           .atMost(LONG)
           .until(

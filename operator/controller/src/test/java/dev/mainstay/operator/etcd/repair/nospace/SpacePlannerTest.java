@@ -103,7 +103,7 @@ class SpacePlannerTest {
 
     // Then
     cluster.minutes(14);
-    assertThat(plan().orElseThrow().summary()).contains("has ended");
+    assertThat(plan().orElseThrow().summary()).contains("is cleared");
     cluster.minutes(2);
     assertThat(plan()).isEmpty();
   }
