@@ -68,7 +68,7 @@ class ApiServerFaultsE2E {
         scene.awaitCondition(
             "Ready",
             "False",
-            m -> m.contains("spec.nodeSelector matches no Node " + leaver + " any more"));
+            m -> m.contains("spec.nodeSelector no longer matches Node " + leaver + ","));
         Waiting.sleep(Duration.ofSeconds(5));
         scene.awaitServed("while it is held");
         assertThat(Failovers.total(scene.mainstay().endpoint())).isEqualTo(known);

@@ -65,11 +65,11 @@ class ExportRulesIT {
           PersistentVolumeClaim | spec: {dataSource: {}}, status: {phase: "Pending"} | dataSource | THE DATA
           Service | spec: {clusterIP: "None"} | "clusterIP": "None" | note
           Service | spec: {clusterIP: "10.0.0.1", ports: [{nodePort: 30001}]} | node ports (30001) | 10.0.0.1
-          Endpoints | subsets: [] | makes it again | ./60-
+          Endpoints | subsets: [] | recreates it | ./60-
           Endpoints | metadata: {name: "manual"} | ./60-endpoints_manual | left-out
           Pod | spec: {nodeName: "scheduled"} | ./40-pod_a | scheduled
           Pod | status: {phase: "Succeeded"} | had finished | ./40-
-          ServiceAccount | metadata: {name: "default"} | makes it again | patch
+          ServiceAccount | metadata: {name: "default"} | recreates it | patch
           ServiceAccount | metadata: {name: "default"}, automountServiceAccountToken: false | patch | ./20-
           Job | apiVersion: "example.com/v1" | ./60-job_a | left-out
           Widget | metadata: {name: ("a:b", "a b")} | ./60-widget_a_b_2.json | _3.json

@@ -112,7 +112,8 @@ class EtcdRecoveryE2E {
         };
 
     // When
-    for (String action : List.of("make sure that it has the script", "make a cluster of one")) {
+    for (String action :
+        List.of("make sure that it has the restore script", "create a single-member cluster")) {
       follow(steps, survivor, "as root, " + action);
     }
 
@@ -138,7 +139,7 @@ class EtcdRecoveryE2E {
     for (LabNode node : cluster.others(survivor)) {
       cluster.faults().startNode(node);
       cluster.faults().cutNetwork(node);
-      follow(steps, node, "On each other node that runs");
+      follow(steps, node, "On every other running node");
       cluster.faults().restoreNetwork(node);
       follow(steps, node, "Bring back the other nodes");
     }

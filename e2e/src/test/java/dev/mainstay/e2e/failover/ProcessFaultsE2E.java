@@ -207,7 +207,7 @@ class ProcessFaultsE2E {
   private static int refusals(Scene scene) {
     String script =
         "cat /var/log/pods/*_mainstay-main-vip-*/agent/*.log"
-            + " | grep -c 'configuration refused, the last good one stays'; true";
+            + " | grep -c 'configuration refused, keeping the last valid one'; true";
     return Integer.parseInt(
         scene
             .cluster()

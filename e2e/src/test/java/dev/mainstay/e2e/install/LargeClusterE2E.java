@@ -98,7 +98,7 @@ class LargeClusterE2E {
     String both =
         "nodeSelector: {matchLabels: {a: b}, matchExpressions: [{key: a, operator: Exists}]}";
     assertThatThrownBy(() -> cluster.apply(BadEndpoint.yaml(both)))
-        .hasMessageContaining("only an AddressPool takes");
+        .hasMessageContaining("only an AddressPool supports");
   }
 
   /** The worker is cut off and not killed, so it returns with its old pod and the address. */

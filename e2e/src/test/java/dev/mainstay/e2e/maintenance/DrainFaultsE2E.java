@@ -129,7 +129,7 @@ class DrainFaultsE2E {
     second.awaitRefusals(2);
     assertThat(first.ended()).isFalse();
     assertThat(mainstay.replicas().page(node, "/"))
-        .contains("The drain of " + node.name() + " waits");
+        .contains("The drain of " + node.name() + " is waiting");
   }
 
   @Test

@@ -118,7 +118,8 @@ class WakeUpE2E {
         .filteredOn(move -> holder.name().equals(move.from()))
         .first()
         .satisfies(move -> assertThat(move.wokenClients()).isGreaterThanOrEqualTo(2));
-    assertThat(cluster.kubectl("get", "events", "-A").orThrow("Events")).contains("clients woken");
+    assertThat(cluster.kubectl("get", "events", "-A").orThrow("Events"))
+        .containsPattern("reset of \\d+ stale connections attempted");
   }
 
   @Test

@@ -58,7 +58,9 @@ class BugReportE2E {
         .singleElement()
         .asString()
         .contains("controlplaneendpoint/main");
-    assertThat(sections(report, "pages beside")).hasSize(3).allSatisfy(BugReportE2E::assertPages);
+    assertThat(sections(report, "HTTP endpoints on the node of"))
+        .hasSize(3)
+        .allSatisfy(BugReportE2E::assertPages);
     assertThat(sections(report, "logs of")).hasSize(12).anyMatch(log -> log.contains("Keepalived"));
     assertThat(report).doesNotContain(tokens);
   }
@@ -73,7 +75,9 @@ class BugReportE2E {
 
       // Then
       assertThat(sections(report, "API")).singleElement().asString().contains("(incomplete");
-      assertThat(sections(report, "pages of")).singleElement().satisfies(BugReportE2E::assertPages);
+      assertThat(sections(report, "HTTP endpoints of this node"))
+          .singleElement()
+          .satisfies(BugReportE2E::assertPages);
       assertThat(sections(report, "/var/log/pods")).anyMatch(log -> log.contains("Keepalived"));
       assertThat(report).doesNotContain(tokens);
     } finally {

@@ -92,7 +92,7 @@ class RollOutE2E {
             m ->
                 m.contains("pod lb-a of node")
                     && m.contains(
-                        "the node's other HAProxy and the other nodes are left as they are"));
+                        "the node's other HAProxy and the other nodes are not changed"));
         Set<String> left = readyPods(scene);
         assertThat(before).containsAll(left);
         assertThat(left).hasSize(before.size() - 1);

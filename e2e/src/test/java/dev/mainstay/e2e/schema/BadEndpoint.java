@@ -37,7 +37,7 @@ public final class BadEndpoint {
       '192.0.2.1, fd00::1',     7443, '',         one address in each entry
       '192.0.2.1, 192.0.2.2',   7443, '',         one address in each entry
       192.168.001.010,          7443, '',         no leading zeros
-      172.30.0.101,    7443,  enp1s0.100@enp1s0,  without what ip shows from @
+      172.30.0.101,    7443,  enp1s0.100@enp1s0,  without a suffix that starts with @
       172.30.0.101,    31000, '',                 30000-60999
       172.30.0.101,    0,     '',                 spec.port
       172.30.0.101,    65536, '',                 spec.port

@@ -11,8 +11,8 @@ final class BadTopology {
   /** Columns: spec in YAML, part of the API server's error message. */
   static final String REFUSED =
       """
-      topology: External | spec.external belongs to topology External
-      topology: Stacked, external: {endpoints: [{url: "https://192.0.2.1"}], secretRef: {name: a}} | spec.external belongs to topology External
+      topology: External | spec.external is required for topology External
+      topology: Stacked, external: {endpoints: [{url: "https://192.0.2.1"}], secretRef: {name: a}} | spec.external is required for topology External
       topology: External, external: {endpoints: [{url: "http://192.0.2.1:2379"}], secretRef: {name: a}} | is not https://host:port
       topology: External, external: {endpoints: [{url: "https://192.0.2.1:2379/v3"}], secretRef: {name: a}} | is not https://host:port
       topology: External, external: {endpoints: [{url: "https://192.0.2.999:2379"}], secretRef: {name: a}} | is not https://host:port

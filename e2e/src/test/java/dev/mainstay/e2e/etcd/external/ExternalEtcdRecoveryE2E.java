@@ -50,8 +50,8 @@ class ExternalEtcdRecoveryE2E {
               .orElseThrow();
 
       // When
-      etcd.members().forEach(member -> runAndBoot(member, commands("stop etcd for good")));
-      runAndBoot(source, commands("make a cluster of one"));
+      etcd.members().forEach(member -> runAndBoot(member, commands("stop and disable etcd")));
+      runAndBoot(source, commands("create a single-member cluster"));
       repeat(source, commands("clear the alarms"));
       etcd.others(source).forEach(other -> bringBack(other, source));
 
