@@ -145,8 +145,8 @@ public final class DemoMain {
         new connections failed  %d ms (%s)
         outage, on the resource %s (seen by %s)
         Service web failed      %d ms (%s), now answered by %s
-        etcd may still lose     0 members (was 1)
-        worker-1 and kubectl    go on with the same kubeconfig; worker-1 renewed its Lease at %s
+        etcd fault tolerance    0 members (was 1)
+        worker-1 and kubectl    keep the same kubeconfig; worker-1 renewed its Lease at %s
         """
             .formatted(
                 reported.to(),
@@ -175,7 +175,7 @@ public final class DemoMain {
     Path kubeconfig = cluster.kubeconfigFile();
     print(
         """
-        The cluster goes on running. Look around:
+        The cluster keeps running. Look around:
           export KUBECONFIG=%s PATH=%s:$PATH
           kubectl describe cpep main
           kubectl describe service web

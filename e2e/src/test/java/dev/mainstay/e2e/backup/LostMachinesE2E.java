@@ -124,8 +124,8 @@ class LostMachinesE2E {
     machine.run("sed -i '/ image:/s/$/-missing/' /etc/kubernetes/manifests/*.yaml");
 
     // When
-    machine.follow("restore.md", "To go back, on each control-plane node");
-    machine.follow("restore.md", "To go back, on the node with the backup");
+    machine.follow("restore.md", "To roll back, on each control-plane node");
+    machine.follow("restore.md", "To roll back, on the node with the backup");
 
     // Then
     assertThat(machine.run(READ_SECRET)).isEqualTo("kept");

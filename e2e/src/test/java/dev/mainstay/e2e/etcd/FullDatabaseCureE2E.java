@@ -139,7 +139,7 @@ class FullDatabaseCureE2E {
     awaitPages("the data itself is too large");
 
     // When
-    follow("Stop the cure.");
+    follow("Stop the recovery.");
     awaitPages("has the stop file");
     etcdctl("del", "--prefix", "filler/");
     database.restartReplica(first);
@@ -152,7 +152,7 @@ class FullDatabaseCureE2E {
         .noneMatch(node -> mainstay.replicas().status(node).path("leading").asBoolean());
 
     // When
-    follow("Let the cure go on.");
+    follow("Resume the recovery.");
 
     // Then
     awaitWrite("deleted");
@@ -163,7 +163,7 @@ class FullDatabaseCureE2E {
   @Order(3)
   void diskWithNoRoomForTheCopyEndsTheCureAndHarmsNothing() {
     // Given
-    follow("Stop the cure without the API, as root on any control-plane node.");
+    follow("Stop the recovery without the API, as root on any control-plane node.");
     fill(100);
     awaitPages("has the stop file");
     List<MatchResult> steps =
@@ -174,7 +174,7 @@ class FullDatabaseCureE2E {
     var process = cluster.faults().processes(last, "^etcd ");
 
     // When
-    follow("Let the cure go on.");
+    follow("Resume the recovery.");
     awaitPages("no space left on device");
     database.restartReplica(first);
     resizeDisk("2g");

@@ -242,7 +242,7 @@ class OperatorUpgradeE2E {
     if (previous.isFirst()) {
       upgrade(DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
     } else {
-      var _ = guide.run(guide.block("Add the production set-up"), guide.nodeWithChart());
+      var _ = guide.run(guide.block("Add the production setup"), guide.nodeWithChart());
       Guide.awaitProduction(cluster);
       mainstay.replicas().awaitRolledOut();
     }
@@ -287,7 +287,7 @@ class OperatorUpgradeE2E {
 
   private static void goBack() {
     var guide = new Guide("upgrade.md", cluster);
-    var _ = guide.run(guide.block("Before you go back"), cluster.liveControlPlaneNode());
+    var _ = guide.run(guide.block("Before you roll back"), cluster.liveControlPlaneNode());
     var _ = previous.install(cluster);
   }
 

@@ -18,6 +18,9 @@ final class Links {
   private static final Pattern CODE_SPAN = Pattern.compile("`[^`]*`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
 
+  /** Keeps the old links to a renamed heading working. */
+  private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("(?m)^<a id=\"([^\"]+)\"></a>$");
+
   /** What precedes the target of an inline link, a link definition and an HTML link. */
   private static final Pattern LINK =
       Pattern.compile("(?m)(?:]\\(|^\\[[^]\\n]+]: +|\\b(?:href|src)=\")([^\\s)\"]+)");
@@ -61,7 +64,9 @@ final class Links {
   private static Set<String> anchors(String markdown) {
     Set<String> anchors = new HashSet<>();
     Map<String, Integer> seen = new HashMap<>();
-    for (var heading : HEADING.matcher(withoutCodeBlocks(markdown)).results().toList()) {
+    String prose = withoutCodeBlocks(markdown);
+    EXPLICIT_ANCHOR.matcher(prose).results().forEach(m -> anchors.add(m.group(1)));
+    for (var heading : HEADING.matcher(prose).results().toList()) {
       String words = heading.group(1).strip().toLowerCase(Locale.ROOT);
       String anchor = words.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
       int earlier = seen.merge(anchor, 1, Integer::sum) - 1;

@@ -28,6 +28,8 @@ class LinksTest {
           page.md#steps-1,          true
           page.md#steps-2,          false
           page.md#comment,          false
+          page.md#old-name,         true
+          page.md#example,          false
           '#steps',                 true
           '#Steps',                 false
           """)
@@ -41,7 +43,10 @@ class LinksTest {
             ## Steps
             ```sh
             # comment
+            <a id="example"></a>
             ```
+            <a id="old-name"></a>
+
             ## Steps
             """);
 
