@@ -6,7 +6,6 @@ import dev.mainstay.operator.endpoint.cluster.Allocations;
 import dev.mainstay.operator.endpoint.cluster.Applier;
 import dev.mainstay.operator.endpoint.cluster.ClusterFacts;
 import dev.mainstay.operator.endpoint.cluster.Departures;
-import dev.mainstay.operator.endpoint.cluster.Drift;
 import dev.mainstay.operator.endpoint.cluster.FormerKubeVip;
 import dev.mainstay.operator.endpoint.cluster.Gatherer;
 import dev.mainstay.operator.endpoint.cluster.Gatherer.ClusterSources;
@@ -19,7 +18,6 @@ import dev.mainstay.operator.endpoint.cluster.ServiceKeeper;
 import dev.mainstay.operator.endpoint.cluster.ServiceStore;
 import dev.mainstay.operator.endpoint.cluster.Sources;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
@@ -34,7 +32,6 @@ import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.report.Reporter;
 import dev.mainstay.operator.endpoint.rollout.DrainProgress;
-import dev.mainstay.operator.endpoint.rollout.Leavers;
 import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.service.ServiceOutcome;
@@ -102,10 +99,9 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Remover removal;
   private final Applier applier;
   private final DataPlane dataPlane;
-  private final Drift drift;
   private final PodDryRuns dryRuns;
   private final UnknownAnnotations annotations;
-  private final Map<String, Memory> memories = new ConcurrentHashMap<>();
+  private final Map<String, EndpointState> states = new ConcurrentHashMap<>();
   private final Allocations allocations;
   private @Nullable Gatherer gatherer;
   private @Nullable ServiceKeeper keeper;
@@ -126,7 +122,6 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         new UnknownAnnotations(on.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
     this.dryRuns =
         new PodDryRuns(on.client(), on.nanos(), EndpointReason.ROLLING, EndpointReason.POD_REFUSED);
-    this.drift = new Drift(on.json());
     this.applier =
         new Applier(on.client(), on.namespace(), on.json(), on.clock(), dataPlane::provider);
     this.removal = new Remover(on.client(), on.namespace(), on.events(), applier);
@@ -196,23 +191,23 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       ControlPlaneEndpoint endpoint, Context<ControlPlaneEndpoint> context) {
     if (context.isPrimaryResourceDeleted()) {
       allocations.release(endpoint.getMetadata().getName());
-      memories.remove(endpoint.getMetadata().getName());
+      states.remove(endpoint.getMetadata().getName());
       on.surroundings().forget(endpoint.getMetadata().getName());
       return UpdateControl.noUpdate(); // with deletionPolicy Orphan the data plane keeps running
     }
     if (Unreadable.is(endpoint)) {
-      memories.remove(endpoint.getMetadata().getName()); // its timers must not run meanwhile
+      states.remove(endpoint.getMetadata().getName()); // its timers must not run meanwhile
       new UnreadableReporter(on.client(), on.events(), on.clock()).report(endpoint);
       return UpdateControl.noUpdate();
     }
-    Memory memory = memory(endpoint);
-    Snapshot seen = Objects.requireNonNull(gatherer).gather(endpoint, memory);
+    EndpointState state = state(endpoint);
+    Snapshot seen = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
     if (!endpoint.getSpec().paused()) {
-      remind(seen, memory);
+      remind(seen, state);
       annotations.check(endpoint);
     }
     if (endpoint.isMarkedForDeletion()) {
-      return StatusWriter.written(removed(seen, memory), endpoint, context);
+      return StatusWriter.written(removed(seen, state), endpoint, context);
     }
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
     removal.keepFinalizer(endpoint);
@@ -220,34 +215,34 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     Verdict edit = EditPolicy.mayApply(seen);
     boolean held = !(edit instanceof Verdict.Allow);
     if (held) {
-      seen = gatherer.asServed(seen, memory);
+      seen = gatherer.asServed(seen, state.gather());
     }
     EndpointPlan plan = seen.plan();
     ServiceOutcome service = Objects.requireNonNull(keeper).step(seen, false);
     Verdict verdict = held ? edit : verdict(seen, plan, service);
-    Outcome outcome = applied(seen, memory, plan, verdict).with(service);
-    UpdateControl<ControlPlaneEndpoint> told = report(seen, memory, outcome);
+    Outcome outcome = applied(seen, state, plan, verdict).with(service);
+    UpdateControl<ControlPlaneEndpoint> told = report(seen, state, outcome);
     Duration pause =
         Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
     long millis = Math.min(pause.toMillis(), told.getScheduleDelay().orElse(Long.MAX_VALUE));
     return StatusWriter.written(told.rescheduleAfter(millis), endpoint, context);
   }
 
-  /**
-   * Memory of the endpoint. An endpoint that was recreated under the same name gets an empty one.
-   */
-  private Memory memory(ControlPlaneEndpoint endpoint) {
+  /** An endpoint that was recreated under the same name gets an empty state. */
+  private EndpointState state(ControlPlaneEndpoint endpoint) {
     String uid = endpoint.getMetadata().getUid();
-    return memories.compute(
+    return states.compute(
         endpoint.getMetadata().getName(),
         (name, known) ->
-            known != null && known.uid.equals(uid) ? known : new Memory(uid, on.nanos()));
+            known != null && known.uid().equals(uid)
+                ? known
+                : EndpointState.empty(uid, on.json(), on.nanos()));
   }
 
   private UpdateControl<ControlPlaneEndpoint> report(
-      Snapshot seen, Memory memory, Outcome outcome) {
+      Snapshot seen, EndpointState state, Outcome outcome) {
     answerGuard(seen, node -> DrainProgress.of(seen, outcome, node));
-    return reporter.report(seen, memory, outcome);
+    return reporter.report(seen, state.report(), outcome);
   }
 
   private void answerGuard(Snapshot seen, Function<String, Progress> progress) {
@@ -257,9 +252,9 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     }
   }
 
-  private void remind(Snapshot seen, Memory memory) {
-    memory
-        .reminders
+  private void remind(Snapshot seen, EndpointState state) {
+    state
+        .reminders()
         .due(Reminders.late(seen.nodeConfigs(), seen.running()))
         .forEach(node -> applier.nudge(seen, node));
   }
@@ -290,7 +285,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   }
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */
-  private UpdateControl<ControlPlaneEndpoint> removed(Snapshot seen, Memory memory) {
+  private UpdateControl<ControlPlaneEndpoint> removed(Snapshot seen, EndpointState state) {
     ServiceOutcome service =
         Remover.removes(seen.endpoint())
             ? Objects.requireNonNull(keeper).step(seen, true)
@@ -299,7 +294,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         service.inUse()
             ? Optional.of("Removing: " + service.waiting())
             : removal.step(
-                seen, memory, dataPlane.settingsOnRemoval(seen), dataPlane.running(seen));
+                seen, state.removal(), dataPlane.settingsOnRemoval(seen), dataPlane.running(seen));
     if (waiting.isEmpty()) {
       answerGuard(seen, node -> Progress.LEFT);
       return UpdateControl.noUpdate();
@@ -307,26 +302,29 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     EndpointReason reason =
         seen.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
     var step = new Step.Wait(reason, waiting.get());
-    return report(seen, memory, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
+    return report(seen, state, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
   }
 
-  private Outcome applied(Snapshot seen, Memory memory, EndpointPlan plan, Verdict verdict) {
+  private Outcome applied(Snapshot seen, EndpointState state, EndpointPlan plan, Verdict verdict) {
     boolean refused = plan.slot() < 0 || verdict instanceof Verdict.Reject;
     Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(seen, plan);
     if (refused || NextStep.waits(verdict)) {
       // The numbers are not claimed, because another endpoint may have them.
-      return new NextStep(dataPlane.provider(seen.spec()), seen, memory, plan, rendering, Map.of())
+      return new NextStep(
+              dataPlane.provider(seen.spec()), seen, state.rollout(), plan, rendering, Map.of())
           .after(verdict, Set.of());
     }
     ChildSettings settings =
-        Leavers.kept(dataPlane.settings(seen, plan), seen, memory, on.observer()::ask);
-    Map<Component, Workload> wanted = dataPlane.workloads(seen, memory, plan, rendering, settings);
+        state.leavingNodes().kept(dataPlane.settings(seen, plan), seen, on.observer()::ask);
+    Map<Component, Workload> wanted =
+        dataPlane.workloads(seen, state.workloads(), plan, rendering, settings);
     Map<Component, String> templates = new TreeMap<>();
     wanted.forEach((component, objects) -> templates.put(component, objects.templateHash()));
     var next =
-        new NextStep(dataPlane.provider(seen.spec()), seen, memory, plan, rendering, templates);
-    Set<Component> damaged = drift.damaged(seen, wanted, memory);
+        new NextStep(
+            dataPlane.provider(seen.spec()), seen, state.rollout(), plan, rendering, templates);
+    Set<Component> damaged = state.drift().damaged(seen, wanted);
     if (seen.spec().paused()) {
       return next.instead(next.after(verdict, damaged).step().paused());
     }
@@ -335,7 +333,14 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     if (other.isPresent()) {
       return next.instead(numbersTaken(seen.name(), other.get()));
     }
-    applier.apply(seen, memory, settings, plan.allocation(), wanted, outcome.step());
+    applier.apply(
+        seen,
+        state.drift(),
+        state.plannedMoves(),
+        settings,
+        plan.allocation(),
+        wanted,
+        outcome.step());
     if (outcome.step() instanceof Step.WriteConfig w && seen.former().kubeVip() == null) {
       adopted(seen, w.node());
     }

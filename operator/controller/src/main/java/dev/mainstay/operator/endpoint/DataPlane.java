@@ -6,7 +6,6 @@ import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
@@ -44,6 +43,12 @@ record DataPlane(
     String seLinuxType,
     Supplier<String> ca,
     int pagePort) {
+
+  /** The last workloads of one endpoint. Building them takes half of a reconcile's CPU time. */
+  static final class Cache {
+    private List<Object> inputs = List.of();
+    private Map<Component, Workload> workloads = Map.of();
+  }
 
   /** The program that moves the virtual IPs of this endpoint. */
   Provider provider(ControlPlaneEndpointSpec spec) {
@@ -86,19 +91,18 @@ record DataPlane(
    * no API server.
    */
   Map<Component, Workload> workloads(
-      Snapshot seen,
-      Memory memory,
-      EndpointPlan plan,
-      Rendering rendering,
-      ChildSettings settings) {
+      Snapshot seen, Cache cache, EndpointPlan plan, Rendering rendering, ChildSettings settings) {
     ControlPlaneEndpointSpec spec = seen.spec();
     var lb =
         new LbDaemonSet.Settings(
             images.loadBalancer(spec), spec.loadBalancer().maxConnections(), ca.get());
     boolean keepalived = runsKeepalived(seen);
-    return memory.workloads(
-        List.of(plan, rendering, settings, lb, keepalived),
-        () -> workloads(plan, rendering, settings, lb, keepalived));
+    List<Object> inputs = List.of(plan, rendering, settings, lb, keepalived);
+    if (!cache.inputs.equals(inputs)) {
+      cache.workloads = workloads(plan, rendering, settings, lb, keepalived);
+      cache.inputs = inputs;
+    }
+    return cache.workloads;
   }
 
   private Map<Component, Workload> workloads(

@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.rollout.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
@@ -61,9 +61,9 @@ public final class Applier {
   }
 
   private void end(
-      Snapshot snapshot, Memory memory, boolean planned, String node, @Nullable String pod) {
+      Snapshot snapshot, PlannedMoves moves, boolean planned, String node, @Nullable String pod) {
     if (planned) {
-      memory.replacedAt.put(node, snapshot.now());
+      moves.recordReplacement(node, snapshot.now());
     }
     log(snapshot, node, "pod %s deleted, another node has its Lease", String.valueOf(pod));
     client.pods().inNamespace(namespace).withName(pod).delete();
@@ -75,26 +75,27 @@ public final class Applier {
    */
   public void apply(
       Snapshot snapshot,
-      Memory memory,
+      Drift drift,
+      PlannedMoves moves,
       ChildSettings settings,
       Allocation allocation,
       Map<Component, Workload> wanted,
       Step step) {
     if (snapshot.keepsAddress()) {
-      memory.providerChanged = snapshot.now();
+      moves.recordProviderChange(snapshot.now());
     }
     switch (step) {
       case Step.Apply a ->
-          applyComponent(snapshot, memory, settings, allocation, wanted, a.component());
+          applyComponent(snapshot, drift, settings, allocation, wanted, a.component());
       case Step.Remove r -> delete(snapshot, r.component());
       case EndPredecessor e -> {
-        memory.providerChanged = snapshot.now();
+        moves.recordProviderChange(snapshot.now());
         leases.take(snapshot.name(), e.components());
         e.components().forEach(component -> delete(snapshot, component));
       }
       case Step.ReplacePod r -> {
         if (!r.component().balances()) {
-          memory.replacedAt.put(r.node(), snapshot.now());
+          moves.recordReplacement(r.node(), snapshot.now());
         }
         log(snapshot, r.node(), "pod %s deleted, its replacement takes the new template", r.pod());
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
@@ -132,7 +133,7 @@ public final class Applier {
                       leases
                           .pass(lease, pods.keySet(), p)
                           .ifPresent(
-                              node -> end(snapshot, memory, p.planned(), node, pods.get(node))));
+                              node -> end(snapshot, moves, p.planned(), node, pods.get(node))));
       case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
       case Step.HandOver h -> {}
       case Step.Wait w -> prune(snapshot, wanted);
@@ -193,7 +194,7 @@ public final class Applier {
 
   private void applyComponent(
       Snapshot snapshot,
-      Memory memory,
+      Drift drift,
       ChildSettings settings,
       Allocation allocation,
       Map<Component, Workload> wanted,
@@ -217,7 +218,7 @@ public final class Applier {
         .addKeyValue("step", component.text())
         .log("template applied");
     objects.configs().forEach(this::apply);
-    Drift.applied(apply(objects.daemonSet()), memory);
+    drift.accept(apply(objects.daemonSet()));
   }
 
   /** Deletes the DaemonSet of this component, if it exists, and with it its pods. */

@@ -2,13 +2,13 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Drift {
   private final ObjectMapper json;
 
+  /** By uid of one endpoint's DaemonSets, the newest generation that is as we want it. */
+  private final Map<String, Long> appliedGenerations = new HashMap<>();
+
   public Drift(ObjectMapper json) {
     this.json = json;
   }
@@ -30,9 +33,8 @@ public final class Drift {
    * Remembers that this DaemonSet is as wanted. It is the result of an apply, which an admission
    * webhook may have changed, or nobody has changed what we applied.
    */
-  static void applied(DaemonSet result, Memory memory) {
-    memory.appliedGenerations.put(
-        result.getMetadata().getUid(), result.getMetadata().getGeneration());
+  void accept(DaemonSet result) {
+    appliedGenerations.put(result.getMetadata().getUid(), result.getMetadata().getGeneration());
   }
 
   /**
@@ -40,7 +42,7 @@ public final class Drift {
    * yet which nodes are selected or keep their pods. A DaemonSet that does not exist is not
    * damaged.
    */
-  public Set<Component> damaged(Snapshot seen, Map<Component, Workload> wanted, Memory memory) {
+  public Set<Component> damaged(Snapshot seen, Map<Component, Workload> wanted) {
     Set<Component> damaged = new TreeSet<>();
     wanted.forEach(
         (component, objects) -> {
@@ -48,28 +50,28 @@ public final class Drift {
               objects.configs().stream()
                   .anyMatch(c -> !seen.configMaps().containsKey(c.getMetadata().getName()));
           DaemonSet live = seen.daemonSets().get(component);
-          if (configGone || (live != null && differs(objects.daemonSet(), live, memory))) {
+          if (configGone || (live != null && differs(objects.daemonSet(), live))) {
             damaged.add(component);
           }
         });
     return damaged;
   }
 
-  private boolean differs(DaemonSet wanted, DaemonSet live, Memory memory) {
+  private boolean differs(DaemonSet wanted, DaemonSet live) {
     return !Objects.equals(
             Labels.annotation(live, Labels.SEATED), Labels.annotation(wanted, Labels.SEATED))
         || !RunningConfig.nodeLabels(live).equals(RunningConfig.nodeLabels(wanted))
-        || changed(wanted, live, memory);
+        || changed(wanted, live);
   }
 
-  private boolean changed(DaemonSet wanted, DaemonSet live, Memory memory) {
-    Long known = memory.appliedGenerations.get(live.getMetadata().getUid());
+  private boolean changed(DaemonSet wanted, DaemonSet live) {
+    Long known = appliedGenerations.get(live.getMetadata().getUid());
     if (Objects.equals(known, live.getMetadata().getGeneration())) {
       return false;
     }
     boolean covered = covers(json.valueToTree(wanted.getSpec()), json.valueToTree(live.getSpec()));
     if (covered) {
-      applied(live, memory); // the comparison takes milliseconds
+      accept(live); // the comparison takes milliseconds
     }
     return !covered;
   }

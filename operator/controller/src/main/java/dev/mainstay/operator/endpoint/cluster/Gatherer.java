@@ -6,10 +6,10 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.ServedSpec;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
@@ -37,12 +37,14 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -75,6 +77,23 @@ public final class Gatherer {
   public record Probes(
       EndpointObserver observer, PeerTransitions peers, Surroundings surroundings) {}
 
+  /** What earlier snapshots of one endpoint have shown. */
+  public static final class GatherMemory {
+    /** Nodes that have left, according to the API server. */
+    private final Stopwatch<String> leaving;
+
+    /** Virtual IPs that no node has or could take. */
+    private final Stopwatch<IpAddress> idle;
+
+    /** Selected nodes without an IPv4 address that the log has named. */
+    private final Set<String> withoutIpv4 = new HashSet<>();
+
+    public GatherMemory(LongSupplier nanos) {
+      this.leaving = new Stopwatch<>(nanos);
+      this.idle = new Stopwatch<>(nanos);
+    }
+  }
+
   public Gatherer(
       Departures departures,
       PodRefusals refusals,
@@ -92,7 +111,7 @@ public final class Gatherer {
     this.clock = clock;
   }
 
-  public Snapshot gather(ControlPlaneEndpoint endpoint, Memory memory) {
+  public Snapshot gather(ControlPlaneEndpoint endpoint, GatherMemory memory) {
     probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
     Snapshot seen =
@@ -125,13 +144,13 @@ public final class Gatherer {
   }
 
   /** The same for the spec that is served. Two questions would displace each other for ever. */
-  public Snapshot asServed(Snapshot wanted, Memory memory) {
+  public Snapshot asServed(Snapshot wanted, GatherMemory memory) {
     return gather(ServedSpec.of(wanted), memory, question -> wanted.surroundings());
   }
 
   private Snapshot gather(
       ControlPlaneEndpoint endpoint,
-      Memory memory,
+      GatherMemory memory,
       Function<Surroundings.Question, Surroundings.Findings> surroundings) {
     String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
@@ -175,7 +194,7 @@ public final class Gatherer {
                 Set.copyOf(unserved),
                 endpoint.getSpec().port(),
                 numbers.slots().portsToTry()));
-    DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory);
+    DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory.idle);
     Allocation previous =
         RunningConfigs.inUse(
             numbers.slots().allocation(found.listening()), planes, endpoint, !pods.isEmpty());

@@ -2,10 +2,9 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.DeletionPolicy;
-import dev.mainstay.operator.endpoint.facts.Memory;
-import dev.mainstay.operator.endpoint.facts.Memory.Span;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.Removal;
@@ -35,7 +34,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,21 @@ public record Remover(
     KubernetesClient client, String namespace, EventRecorder events, Applier applier) {
   static final String FINALIZER = "mainstay.dev/removal";
   private static final Logger LOG = LoggerFactory.getLogger(Remover.class);
+
+  /** The progress of one endpoint's removal. */
+  public static final class RemovalMemory {
+    private final Timer age;
+
+    /** Node that held the virtual IPs when the removal stopped it; null before that. */
+    private @Nullable String lastHolder;
+
+    /** Virtual IPs that the removal has left there. */
+    private Set<IpAddress> kept = Set.of();
+
+    public RemovalMemory(LongSupplier nanos) {
+      this.age = new Timer(nanos);
+    }
+  }
 
   /** Whether the resource has the finalizer exactly if its policy is Delete. */
   public static boolean hasRightFinalizer(ControlPlaneEndpoint endpoint) {
@@ -86,7 +102,7 @@ public record Remover(
    * @return what is being waited for; empty when nothing is left to do
    */
   public Optional<String> step(
-      Snapshot seen, Memory memory, ChildSettings settings, Provider running) {
+      Snapshot seen, RemovalMemory memory, ChildSettings settings, Provider running) {
     ControlPlaneEndpoint endpoint = seen.endpoint();
     if (!endpoint.hasFinalizer(FINALIZER)) {
       return Optional.empty();
@@ -102,7 +118,7 @@ public record Remover(
               + " spec.deletionPolicy to Orphan to leave everything as it is.");
     }
     // The time limit starts when this process first sees the deletion.
-    Duration age = memory.spans.time(Span.REMOVAL, true);
+    Duration age = memory.age.time(true);
     // Until then all addresses would stay on their node.
     if (age.compareTo(Removal.HEARING_LIMIT) < 0
         && !ClusterUse.isResolved(seen.cluster().servers(), seen.surroundings().resolved())) {
@@ -163,7 +179,7 @@ public record Remover(
     return ClusterUse.named(addresses, seen.cluster().servers(), seen.surroundings().resolved());
   }
 
-  private void release(Snapshot seen, Memory memory, Set<String> unconfirmed) {
+  private void release(Snapshot seen, RemovalMemory memory, Set<String> unconfirmed) {
     applier.deleteLeases(seen.name());
     ControlPlaneEndpoint endpoint = seen.endpoint();
     Set<IpAddress> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;

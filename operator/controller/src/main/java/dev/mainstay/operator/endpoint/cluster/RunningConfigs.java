@@ -3,10 +3,11 @@ package dev.mainstay.operator.endpoint.cluster;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
+import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import java.time.Instant;
@@ -25,7 +26,7 @@ final class RunningConfigs {
       Map<String, String> written,
       EndpointView view,
       Instant now,
-      Memory memory) {
+      Stopwatch<IpAddress> idle) {
     Map<String, RunningConfig> others = new TreeMap<>();
     sources
         .daemonSets
@@ -37,10 +38,7 @@ final class RunningConfigs {
     view.nodes().forEach((node, sight) -> sight.fresh(now).ifPresent(r -> reports.put(node, r)));
     boolean awaiting = FormerOwners.isAwaited(written.values());
     return DataPlanes.of(
-        read(name, sources),
-        others,
-        new DataPlanes.Agents(written, reports, awaiting),
-        memory.idle);
+        read(name, sources), others, new DataPlanes.Agents(written, reports, awaiting), idle);
   }
 
   private static RunningConfig read(String name, Sources sources) {

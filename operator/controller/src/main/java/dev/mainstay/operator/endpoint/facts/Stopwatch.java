@@ -12,7 +12,7 @@ public final class Stopwatch<K> {
   private final Map<K, Long> begun = new HashMap<>();
 
   /** {@code nanos}: monotonic nanoseconds. */
-  Stopwatch(LongSupplier nanos) {
+  public Stopwatch(LongSupplier nanos) {
     this.nanos = nanos;
   }
 

@@ -4,10 +4,10 @@ import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.endpoint.rollout.LeaseFaults;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.NodeConfig;
@@ -91,8 +91,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
   public Optional<Step> repair(
-      Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
-    return new LeaseRepair(seen, plan, state, memory).next(lease);
+      Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+    return new LeaseRepair(seen, plan, state, faults).next(lease);
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
+import dev.mainstay.operator.endpoint.rollout.LeaseFaults;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -33,7 +33,7 @@ final class LeaseRepair {
 
   private final Snapshot seen;
   private final RolloutState state;
-  private final Memory memory;
+  private final LeaseFaults faults;
   private final Collection<Group> groups;
   private final Connectivity links;
 
@@ -52,10 +52,10 @@ final class LeaseRepair {
     }
   }
 
-  LeaseRepair(Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
+  LeaseRepair(Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     this.seen = seen;
     this.state = state;
-    this.memory = memory;
+    this.faults = faults;
     this.groups = Group.of(plan, state.wantedConfigs());
     this.links = Connectivity.of(seen, plan);
   }
@@ -66,11 +66,11 @@ final class LeaseRepair {
         members.stream()
             .filter(member -> hasLease(member) && (member.isIn("FAULT") || !member.hasAnAddress()))
             .toList();
-    memory.stranded.retain(failed.stream().map(Member::key).toList());
+    faults.stranded().retain(failed.stream().map(Member::key).toList());
     List<Step> steps = new ArrayList<>();
     for (Member holder : failed) {
       // FAULT with the address can only be the link. Without it, kube-vip may just have started.
-      if (memory.stranded.time(holder.key(), true).compareTo(PATIENCE) >= 0
+      if (faults.stranded().time(holder.key(), true).compareTo(PATIENCE) >= 0
           || holder.hasAnAddress()) {
         relieved(holder, members, lease).ifPresent(steps::add);
       }
@@ -135,12 +135,12 @@ final class LeaseRepair {
    * it starts it again. So the pod is replaced once, when the link is back.
    */
   private Optional<Step> restarted(List<Member> members) {
-    memory.offline.retainAll(state.pods().stream().map(Pod::name).toList());
+    faults.offline().retainAll(state.pods().stream().map(Pod::name).toList());
     for (Member member : members) {
       Pod pod = member.pod();
       if (member.group().addresses().stream().anyMatch(a -> links.isOffline(pod.node(), a))) {
-        memory.offline.add(pod.name());
-      } else if (memory.offline.remove(pod.name()) && !pod.ready()) {
+        faults.offline().add(pod.name());
+      } else if (faults.offline().remove(pod.name()) && !pod.ready()) {
         return Optional.of(replaced(pod));
       }
     }

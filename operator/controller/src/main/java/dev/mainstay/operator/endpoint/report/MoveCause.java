@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
-import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
@@ -44,24 +44,29 @@ final class MoveCause {
   private MoveCause() {}
 
   static Cause of(
-      Transition move, Snapshot seen, Outcome outcome, Memory memory, Provider.OfNode providers) {
+      Transition move,
+      Snapshot seen,
+      Outcome outcome,
+      PlannedMoves planned,
+      Provider.OfNode providers) {
     String config = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
     String program = providers.of(seen.spec(), config).cause();
     return switchover(outcome.switchover(), move)
-        .or(() -> rollOut(move, memory.replacedAt))
-        .or(() -> change(move, memory.providerChanged))
+        .or(() -> rollOut(move, planned))
+        .or(() -> change(move, planned))
         .orElseGet(() -> observed(move, outcome.plan(), seen.view(), seen.now(), program));
   }
 
-  private static Optional<Cause> rollOut(Transition move, Map<String, Instant> replacedAt) {
+  private static Optional<Cause> rollOut(Transition move, PlannedMoves planned) {
     return Optional.ofNullable(move.from())
-        .map(replacedAt::get)
+        .flatMap(planned::replacedAt)
         .filter(at -> isNear(at, move))
         .map(at -> new Cause(Kind.Switchover, "RollOut"));
   }
 
-  private static Optional<Cause> change(Transition move, @Nullable Instant providerChanged) {
-    return Optional.ofNullable(providerChanged)
+  private static Optional<Cause> change(Transition move, PlannedMoves planned) {
+    return planned
+        .providerChangedAt()
         .filter(at -> isNear(at, move))
         .map(at -> new Cause(Kind.Switchover, "ProviderChanged"));
   }

@@ -4,9 +4,10 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
-import dev.mainstay.operator.endpoint.facts.Memory;
-import dev.mainstay.operator.endpoint.facts.Memory.Span;
+import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Timer;
+import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
@@ -24,8 +25,10 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,32 @@ public final class Reporter {
   private final NewField certNotAfter = new NewField(".certNotAfter");
   private final NewField partialFailure = new NewField(".partialFailure");
 
+  private record Warning(String reason, Instant at) {}
+
+  /** What was reported about one endpoint, and for how long its faults have lasted. */
+  public static final class ReportMemory {
+    private final Withdrawals withdrawals = new Withdrawals();
+    private final PlannedMoves plannedMoves;
+
+    /** Runs while it is not certain that exactly one node holds each virtual IP. */
+    private final Timer holderInDoubt;
+
+    /** Runs while a virtual IP answers on its own holder only. */
+    private final Timer oneSided;
+
+    /** Last status whose changes were reported as Events; null before the first one. */
+    private @Nullable ControlPlaneEndpointStatus reported;
+
+    /** The last warning of an expiry; null while no certificate has to be renewed. */
+    private @Nullable Warning certificateWarning;
+
+    public ReportMemory(LongSupplier nanos, Timer holderInDoubt, PlannedMoves plannedMoves) {
+      this.plannedMoves = plannedMoves;
+      this.holderInDoubt = holderInDoubt;
+      this.oneSided = new Timer(nanos);
+    }
+  }
+
   public Reporter(EventRecorder events, Clock clock, Provider.OfNode providers) {
     this.providers = providers;
     this.events = events;
@@ -52,7 +81,8 @@ public final class Reporter {
    * The result says when to look again: when a move is old enough to be reported, a probe has its
    * result, or the time in the status has to be renewed.
    */
-  public UpdateControl<ControlPlaneEndpoint> report(Snapshot seen, Memory memory, Outcome outcome) {
+  public UpdateControl<ControlPlaneEndpoint> report(
+      Snapshot seen, ReportMemory memory, Outcome outcome) {
     List<Transition> moves = seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves();
     UpdateControl<ControlPlaneEndpoint> update = update(seen, memory, outcome, moves);
     ControlPlaneEndpointStatus status = update.getResource().orElse(seen.endpoint()).getStatus();
@@ -65,7 +95,7 @@ public final class Reporter {
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
-      Snapshot seen, Memory memory, Outcome outcome, List<Transition> moves) {
+      Snapshot seen, ReportMemory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = seen.status();
     boolean doubt =
         seen.holders().doubt().isPresent()
@@ -76,8 +106,8 @@ public final class Reporter {
             seen,
             outcome,
             new Doubts(
-                memory.spans.time(Span.HOLDER_IN_DOUBT, doubt),
-                memory.spans.time(Span.ONE_SIDED, !seen.holders().oneSided().isEmpty())),
+                memory.holderInDoubt.time(doubt),
+                memory.oneSided.time(!seen.holders().oneSided().isEmpty())),
             failovers(seen, memory, outcome, moves),
             certNotAfter.writable(seen.now()),
             partialFailure.writable(seen.now()));
@@ -88,9 +118,9 @@ public final class Reporter {
       return UpdateControl.noUpdate();
     }
     // A status from a cache may be older than the last one that was written.
-    ControlPlaneEndpointStatus told = memory.told == null ? before : memory.told;
-    memory.told = after;
-    for (EventTexts.Item item : EventTexts.of(told, after)) {
+    ControlPlaneEndpointStatus reported = memory.reported == null ? before : memory.reported;
+    memory.reported = after;
+    for (EventTexts.Item item : EventTexts.of(reported, after)) {
       events.record(item.good(), seen.endpoint(), item.reason(), item.text());
     }
     return UpdateControl.patchStatus(
@@ -98,16 +128,17 @@ public final class Reporter {
   }
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
-  private void warnOfCertificates(Snapshot seen, Memory memory, ControlPlaneEndpointStatus status) {
+  private void warnOfCertificates(
+      Snapshot seen, ReportMemory memory, ControlPlaneEndpointStatus status) {
     Condition due =
         conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
-    Memory.Warning last = memory.certificateWarning;
+    Warning last = memory.certificateWarning;
     if (due == null || seen.surroundings().dates().pending()) {
       memory.certificateWarning = null;
     } else if (last == null
         || !last.reason().equals(due.reason())
         || Duration.between(last.at(), seen.now()).abs().compareTo(WARN_AGAIN) >= 0) {
-      memory.certificateWarning = new Memory.Warning(due.reason(), seen.now());
+      memory.certificateWarning = new Warning(due.reason(), seen.now());
       EventTexts.Item item = EventTexts.item(due);
       events.warning(seen.endpoint(), item.reason(), item.text());
     }
@@ -150,7 +181,7 @@ public final class Reporter {
    * the daemons start.
    */
   private @Nullable FailoverStatus failovers(
-      Snapshot seen, Memory memory, Outcome outcome, List<Transition> moves) {
+      Snapshot seen, ReportMemory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = seen.status();
     FailoverStatus known = before == null ? null : before.failover();
     if (known == null) {
@@ -160,7 +191,10 @@ public final class Reporter {
     }
     FailoverStatus merged =
         FailoverHistory.merge(
-            known, moves, seen.now(), move -> MoveCause.of(move, seen, outcome, memory, providers));
+            known,
+            moves,
+            seen.now(),
+            move -> MoveCause.of(move, seen, outcome, memory.plannedMoves, providers));
     return WokenClients.add(known, merged, seen.view().nodes(), seen.now());
   }
 

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Whether pods have proven that they work, and whether nodes could hold a virtual IP. Pure, except
- * for the times that it measures in {@link Memory}.
+ * for the times that it measures in {@link PodTimers}.
  *
  * <p>The times in a pod's status come from the clock of its node, so they cannot be compared with
  * ours. Instead we measure for how long this operator has seen a pod as ready or not ready.
@@ -45,8 +46,22 @@ final class Fitness {
   private final Set<Component> holding;
   private final Map<Component, String> templates;
   private final String loadBalancerHash;
-  private final Memory memory;
+  private final PodTimers timers;
   private final Connectivity links;
+
+  /** Identifies a component's pod on a node. A replacement pod has the same identity. */
+  private record NodePod(String node, Component component) {}
+
+  /** For how long each pod has been ready, or out: missing, not ready or not proven. */
+  static final class PodTimers {
+    private final Stopwatch<String> ready;
+    private final Stopwatch<NodePod> out;
+
+    PodTimers(LongSupplier nanos) {
+      this.ready = new Stopwatch<>(nanos);
+      this.out = new Stopwatch<>(nanos);
+    }
+  }
 
   /**
    * Forgets the ready times of pods that are gone.
@@ -62,22 +77,27 @@ final class Fitness {
       Set<Component> holding,
       Map<Component, String> templates,
       String loadBalancer,
-      Memory memory) {
+      PodTimers timers) {
     this.seen = seen;
     this.provider = provider;
     this.holding = holding;
     this.reports = seen.reports();
     this.templates = templates;
     this.loadBalancerHash = ConfigHash.of(loadBalancer);
-    this.memory = memory;
+    this.timers = timers;
     this.links = Connectivity.of(seen, seen.plan());
-    memory.ready.retain(
+    timers.ready.retain(
         seen.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
+  }
+
+  /** Gives a replacement pod the full time limit. */
+  void restartTimeLimit(String node, Component component) {
+    timers.out.reset(new NodePod(node, component));
   }
 
   /** Whether the pod has been out for longer than the time limit. */
   boolean overdue(String node, Component component, boolean out) {
-    return memory.out.time(new Memory.NodePod(node, component), out).compareTo(BOUND) >= 0;
+    return timers.out.time(new NodePod(node, component), out).compareTo(BOUND) >= 0;
   }
 
   /**
@@ -85,7 +105,7 @@ final class Fitness {
    * pod and each time it becomes ready.
    */
   boolean settled(String start) {
-    return memory.ready.time(start, true).compareTo(SETTLED) >= 0;
+    return timers.ready.time(start, true).compareTo(SETTLED) >= 0;
   }
 
   /** Hash of the template that the pod was made from; empty text without one. */

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps the pods of a node that is no longer selected until its agent has cleaned up. The agent
@@ -24,7 +25,12 @@ public final class Leavers {
   /** The agent needs about five seconds. One that does not answer must not keep its node. */
   static final Duration LIMIT = Duration.ofSeconds(30);
 
-  private Leavers() {}
+  /** Nodes whose configuration is gone, and that still have their pods. */
+  private final Stopwatch<String> ending;
+
+  public Leavers(LongSupplier nanos) {
+    this.ending = new Stopwatch<>(nanos);
+  }
 
   /** The agents of nodes that are not selected, which no probe watches. */
   public interface Agents {
@@ -33,17 +39,16 @@ public final class Leavers {
   }
 
   /** The same settings, with pods on the nodes that have not finished leaving. */
-  public static ChildSettings kept(
-      ChildSettings settings, Snapshot seen, Memory memory, Agents agents) {
+  public ChildSettings kept(ChildSettings settings, Snapshot seen, Agents agents) {
     Set<String> leaving = new TreeSet<>(seated(seen));
     leaving.removeAll(settings.seated());
     leaving.removeAll(seen.nodes().keySet());
-    memory.ending.retain(leaving);
+    ending.retain(leaving);
     int port = new PortSlot(settings.slot()).statusPort();
     return settings.alsoSeated(
         seen.cluster().nodes().stream()
             .filter(node -> leaving.contains(node.name()) && node.ready())
-            .filter(node -> memory.ending.time(node.name(), true).compareTo(LIMIT) < 0)
+            .filter(node -> ending.time(node.name(), true).compareTo(LIMIT) < 0)
             .filter(node -> !hasEnded(node.internalIp().flatMap(ip -> agents.ask(ip, port))))
             .map(Node::name)
             .toList());

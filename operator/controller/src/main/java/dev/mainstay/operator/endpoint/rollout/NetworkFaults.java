@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.facts.Holders;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.observe.HolderSight;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
@@ -22,8 +22,8 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
   /** Much longer than two reports can disagree about an ordinary move. */
   private static final Duration SPLIT = Duration.ofSeconds(10);
 
-  static NetworkFaults of(Snapshot seen, Connectivity links, Memory memory) {
-    Set<IpAddress> split = split(seen.holders(), links, memory);
+  static NetworkFaults of(Snapshot seen, Connectivity links, Timer holderInDoubt) {
+    Set<IpAddress> split = split(seen.holders(), links, holderInDoubt);
     Set<IpAddress> dead = links.leftOnFewerThan(1);
     dead.addAll(split);
     Set<IpAddress> unprotected = links.leftOnFewerThan(2);
@@ -37,7 +37,7 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
    * Addresses that every node has. A network may fail while its links stay up, as is usual with
    * virtual machines. Then no keepalived hears another one.
    */
-  private static Set<IpAddress> split(Holders holders, Connectivity links, Memory memory) {
+  private static Set<IpAddress> split(Holders holders, Connectivity links, Timer holderInDoubt) {
     Set<IpAddress> split = new TreeSet<>();
     holders
         .inSeveralKernels()
@@ -47,9 +47,7 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
                 split.add(address);
               }
             });
-    boolean lasts =
-        !split.isEmpty()
-            && memory.spans.time(Memory.Span.HOLDER_IN_DOUBT, true).compareTo(SPLIT) >= 0;
+    boolean lasts = !split.isEmpty() && holderInDoubt.time(true).compareTo(SPLIT) >= 0;
     return lasts ? split : Set.of();
   }
 

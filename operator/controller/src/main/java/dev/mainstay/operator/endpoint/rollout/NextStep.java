@@ -3,8 +3,9 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Stopwatch;
+import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Labels;
@@ -18,11 +19,13 @@ import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +33,25 @@ import org.jspecify.annotations.Nullable;
 public final class NextStep {
   private final Provider provider;
   private final Snapshot seen;
-  private final Memory memory;
+  private final RolloutMemory memory;
   private final EndpointPlan plan;
   private final Rendering rendering;
   private final Fitness fitness;
   private final NetworkFaults faults;
   private final RolloutStates states;
+
+  /** The timers of one endpoint's rollout. */
+  public static final class RolloutMemory {
+    private final Fitness.PodTimers pods;
+    private final LeaseFaults leases;
+    private final Timer holderInDoubt;
+
+    public RolloutMemory(LongSupplier nanos, Timer holderInDoubt) {
+      this.pods = new Fitness.PodTimers(nanos);
+      this.leases = new LeaseFaults(new Stopwatch<>(nanos), new HashSet<>());
+      this.holderInDoubt = holderInDoubt;
+    }
+  }
 
   /**
    * {@code templates}: hash of each pod template that is wanted; empty if nothing may be applied.
@@ -43,7 +59,7 @@ public final class NextStep {
   public NextStep(
       Provider provider,
       Snapshot seen,
-      Memory memory,
+      RolloutMemory memory,
       EndpointPlan plan,
       Rendering rendering,
       Map<Component, String> templates) {
@@ -55,8 +71,13 @@ public final class NextStep {
     Map<Component, Set<String>> holding = provider.holding(seen, plan, rendering.nodes());
     this.fitness =
         new Fitness(
-            seen, provider.name(), holding.keySet(), templates, rendering.loadBalancer(), memory);
-    this.faults = NetworkFaults.of(seen, fitness.links(), memory);
+            seen,
+            provider.name(),
+            holding.keySet(),
+            templates,
+            rendering.loadBalancer(),
+            memory.pods);
+    this.faults = NetworkFaults.of(seen, fitness.links(), memory.holderInDoubt);
     this.states = new RolloutStates(seen, templates, rendering, fitness, holding, faults);
   }
 
@@ -130,7 +151,8 @@ public final class NextStep {
     if (ProviderChange.isPending(state) && !moving) {
       return instead(step);
     }
-    Optional<Step> repair = moving ? Optional.empty() : provider.repair(seen, plan, state, memory);
+    Optional<Step> repair =
+        moving ? Optional.empty() : provider.repair(seen, plan, state, memory.leases);
     if (repair.isPresent()) {
       return instead(repair.get());
     }
@@ -150,8 +172,7 @@ public final class NextStep {
         SwitchoverSteps.next(
             state, decision, step, run -> provider.release(seen.name(), state, run));
     if (next instanceof Step.ReplacePod r) {
-      // The time limit starts again for the new pod.
-      memory.out.reset(new Memory.NodePod(r.node(), r.component()));
+      fitness.restartTimeLimit(r.node(), r.component());
     }
     return new Outcome(plan, rendering, next, decision.status());
   }

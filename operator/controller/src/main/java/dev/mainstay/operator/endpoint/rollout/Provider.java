@@ -2,7 +2,6 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.Verdict;
@@ -68,7 +67,7 @@ public interface Provider {
    * It comes before the steps of a roll-out.
    */
   default Optional<Step> repair(
-      Snapshot seen, EndpointPlan plan, RolloutState state, Memory memory) {
+      Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     return Optional.empty();
   }
 

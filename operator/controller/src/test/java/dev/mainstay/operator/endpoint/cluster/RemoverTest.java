@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.cluster.Remover.RemovalMemory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
@@ -44,7 +44,7 @@ class RemoverTest {
       var remover = new Remover(client, "mainstay-system", events, applier);
 
       // Then
-      assertThat(remover.step(seen, new Memory("uid", () -> 0), Plans.settings(), provider))
+      assertThat(remover.step(seen, new RemovalMemory(() -> 0), Plans.settings(), provider))
           .hasValueSatisfying(message -> assertThat(message).contains(NamedServer.KUBEADM));
     }
   }

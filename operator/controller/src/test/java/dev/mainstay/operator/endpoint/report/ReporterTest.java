@@ -13,11 +13,13 @@ import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
+import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.observe.Surroundings.Findings;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.report.Reporter.ReportMemory;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.status.CertificateDate;
@@ -51,9 +53,9 @@ class ReporterTest {
   @CsvSource({"this, Switchover, RollOut", "another, Failover, NodeSilent"})
   void rollOutExplainsMovesOfItsOwnEndpointOnly(String replaced, Kind kind, String cause) {
     // Given
-    var memories =
-        Map.of("this", new Memory("uid-1", () -> 0), "another", new Memory("uid-2", () -> 0));
-    memories.get(replaced).replacedAt.put("cp-1", NOW.minusSeconds(10));
+    var planned = Map.of("this", new PlannedMoves(), "another", new PlannedMoves());
+    planned.get(replaced).recordReplacement("cp-1", NOW.minusSeconds(10));
+    var memory = new ReportMemory(() -> 0, new Timer(() -> 0), planned.get("this"));
     var before =
         EndpointSamples.status(
             new FailoverStatus(0L, null, null, NOW.minusSeconds(3600).toString()));
@@ -62,7 +64,7 @@ class ReporterTest {
 
     // When
     UpdateControl<ControlPlaneEndpoint> told =
-        reporter().report(seen, memories.get("this"), outcome(seen, new Step.Done()));
+        reporter().report(seen, memory, outcome(seen, new Step.Done()));
 
     // Then
     Failover last = status(told).failover().last();
@@ -73,7 +75,7 @@ class ReporterTest {
   @Test
   void withdrawalIsLookedAtAgainWhenItCanBeReported() {
     // Given
-    var memory = new Memory("uid", () -> 0);
+    var memory = emptyMemory();
     Snapshot both = AnnouncementTest.snapshot("MASTER MASTER");
     Snapshot one = AnnouncementTest.snapshot("MASTER FAULT");
 
@@ -91,7 +93,7 @@ class ReporterTest {
   void failoversCountFromEndOfFirstRollOut() {
     // Given
     Snapshot seen = new SnapshotBuilder(Specs.with("")).build();
-    var memory = new Memory("uid", () -> 0);
+    var memory = emptyMemory();
     var waits = new Step.Wait(EndpointReason.ROLLING, "");
 
     // Then
@@ -172,7 +174,7 @@ class ReporterTest {
   @Test
   void certificateGivesOneWarningADayAndOneWhenItExpires() {
     // Given
-    var memory = new Memory("uid", () -> 0);
+    var memory = emptyMemory();
     List<String> told = new ArrayList<>();
     ControlPlaneEndpointStatus status = null;
 
@@ -195,7 +197,7 @@ class ReporterTest {
   @Test
   void releasedDefinitionGetsTheConditionWithoutTheNodesDates() {
     // Given
-    var memory = new Memory("uid", () -> 0);
+    var memory = emptyMemory();
     var refusal =
         new IllegalStateException(
             ".status.nodes[name=\"cp-1\"].certNotAfter: field not declared in schema");
@@ -217,7 +219,7 @@ class ReporterTest {
 
   /** The status for a certificate of one year that ends at {@link #NOW}. */
   private ControlPlaneEndpointStatus withCertificate(
-      ControlPlaneEndpointStatus before, Memory memory, Instant time) {
+      ControlPlaneEndpointStatus before, ReportMemory memory, Instant time) {
     var date =
         new CertificateDate(
             CertificateDate.Kind.API_SERVER, "cp-1", NOW.minus(Duration.ofDays(365)), NOW);
@@ -249,7 +251,7 @@ class ReporterTest {
 
   private UpdateControl<ControlPlaneEndpoint> report(ControlPlaneEndpointStatus before) {
     Snapshot seen = snapshot(before);
-    return reporter.report(seen, new Memory("uid", () -> 0), outcome(seen, new Step.Done()));
+    return reporter.report(seen, emptyMemory(), outcome(seen, new Step.Done()));
   }
 
   private static Snapshot snapshot(ControlPlaneEndpointStatus before) {
@@ -280,5 +282,9 @@ class ReporterTest {
         new Warnings(),
         Clock.fixed(NOW, ZoneOffset.UTC),
         (spec, config) -> new KeepalivedProvider());
+  }
+
+  private static ReportMemory emptyMemory() {
+    return new ReportMemory(() -> 0, new Timer(() -> 0), new PlannedMoves());
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,7 +24,7 @@ class FitnessTest {
           Set.of(Component.VIP),
           Map.of(),
           "",
-          new Memory("uid", () -> nanos));
+          new Fitness.PodTimers(() -> nanos));
 
   @Test
   void podIsOverdueAfterTimeLimitUntilItIsBack() {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaversTest {
   private long nanos;
-  private final Memory memory = new Memory("uid", () -> nanos);
+  private final Leavers leaving = new Leavers(() -> nanos);
 
   /** cp-2 has lost its label and its configuration. The Node of cp-3 was deleted. */
   @ParameterizedTest(name = "agent: {0}, after {1} s: {2}")
@@ -41,13 +40,13 @@ class LeaversTest {
     Leavers.Agents agents =
         (address, port) ->
             (address + ":" + port).equals("192.0.2.12:9444") ? report(agent) : Optional.empty();
-    Leavers.kept(settings("cp-1"), seen, memory, agents);
+    leaving.kept(settings("cp-1"), seen, agents);
 
     // When
     nanos += Duration.ofSeconds(seconds).toNanos();
 
     // Then
-    assertThat(Leavers.kept(settings("cp-1"), seen, memory, agents))
+    assertThat(leaving.kept(settings("cp-1"), seen, agents))
         .isEqualTo(stay ? settings("cp-1", "cp-2") : settings("cp-1"));
   }
 

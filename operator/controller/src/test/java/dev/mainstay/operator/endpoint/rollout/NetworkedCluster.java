@@ -10,13 +10,14 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Memory;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
+import dev.mainstay.operator.endpoint.rollout.NextStep.RolloutMemory;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
@@ -75,7 +76,7 @@ final class NetworkedCluster {
   private Allocation allocation = new Allocation(0, Map.of());
   private ControlPlaneEndpointStatus status;
   private long nanos;
-  private final Memory memory = new Memory("uid", () -> nanos);
+  private final RolloutMemory memory = new RolloutMemory(() -> nanos, new Timer(() -> nanos));
 
   /** A cluster in which the address of every network is rolled out. */
   NetworkedCluster(String provider, int nodes, int networks) {
