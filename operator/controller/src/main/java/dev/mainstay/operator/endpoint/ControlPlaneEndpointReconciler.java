@@ -25,10 +25,10 @@ import dev.mainstay.operator.endpoint.gate.EditPolicy;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
 import dev.mainstay.operator.endpoint.gate.LastBackend;
 import dev.mainstay.operator.endpoint.gate.PortPolicy;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.report.Reporter;
 import dev.mainstay.operator.endpoint.rollout.DrainProgress;
@@ -94,9 +94,9 @@ import org.jspecify.annotations.Nullable;
 public final class ControlPlaneEndpointReconciler implements Reconciler<ControlPlaneEndpoint> {
   private static final Duration WHILE_REMOVING = Duration.ofSeconds(1);
 
-  private final EndpointDependencies on;
+  private final EndpointDependencies dependencies;
   private final Reporter reporter;
-  private final Remover removal;
+  private final Remover remover;
   private final Applier applier;
   private final DataPlane dataPlane;
   private final PodDryRuns dryRuns;
@@ -104,27 +104,39 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final Map<String, EndpointState> states = new ConcurrentHashMap<>();
   private final Allocations allocations;
   private @Nullable Gatherer gatherer;
-  private @Nullable ServiceKeeper keeper;
+  private @Nullable ServiceKeeper serviceKeeper;
 
-  public ControlPlaneEndpointReconciler(EndpointDependencies on) {
-    this.on = on;
+  public ControlPlaneEndpointReconciler(EndpointDependencies dependencies) {
+    this.dependencies = dependencies;
     this.dataPlane =
         new DataPlane(
-            on.namespace(),
-            on.images(),
-            on.pullSecrets(),
-            on.seLinuxType(),
-            on.ca(),
-            on.pagePort());
-    this.reporter = new Reporter(on.events(), on.clock(), dataPlane::provider);
-    this.allocations = new Allocations(on.json(), on.namespace());
+            dependencies.namespace(),
+            dependencies.images(),
+            dependencies.pullSecrets(),
+            dependencies.seLinuxType(),
+            dependencies.ca(),
+            dependencies.pagePort());
+    this.reporter = new Reporter(dependencies.events(), dependencies.clock(), dataPlane::provider);
+    this.allocations = new Allocations(dependencies.json(), dependencies.namespace());
     this.annotations =
-        new UnknownAnnotations(on.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
+        new UnknownAnnotations(
+            dependencies.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
     this.dryRuns =
-        new PodDryRuns(on.client(), on.nanos(), EndpointReason.ROLLING, EndpointReason.POD_REFUSED);
+        new PodDryRuns(
+            dependencies.client(),
+            dependencies.nanos(),
+            EndpointReason.ROLLING,
+            EndpointReason.POD_REFUSED);
     this.applier =
-        new Applier(on.client(), on.namespace(), on.json(), on.clock(), dataPlane::provider);
-    this.removal = new Remover(on.client(), on.namespace(), on.events(), applier);
+        new Applier(
+            dependencies.client(),
+            dependencies.namespace(),
+            dependencies.json(),
+            dependencies.clock(),
+            dataPlane::provider);
+    this.remover =
+        new Remover(
+            dependencies.client(), dependencies.namespace(), dependencies.events(), applier);
   }
 
   /**
@@ -156,7 +168,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       Supplier<Optional<String>> secretRefusal,
       EndpointObserver observer,
       PeerTransitions peers,
-      Surroundings surroundings,
+      BackgroundLookups lookups,
       EventRecorder events,
       ObjectMapper json,
       Clock clock,
@@ -165,67 +177,83 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   @Override
   public List<EventSource<?, ControlPlaneEndpoint>> prepareEventSources(
       EventSourceContext<ControlPlaneEndpoint> context) {
-    var sources = new Sources(context, on.namespace(), on.nodes(), on.observer());
+    var sources =
+        new Sources(
+            context, dependencies.namespace(), dependencies.nodes(), dependencies.observer());
     gatherer =
         new Gatherer(
-            new Departures(on.nodes()),
-            new PodRefusals(on.client(), on.namespace(), on.clock()),
+            new Departures(dependencies.nodes()),
+            new PodRefusals(dependencies.client(), dependencies.namespace(), dependencies.clock()),
             sources,
             new ClusterSources(
-                new ClusterFacts(on.client(), on.nanos()),
-                new FormerKubeVip(on.client(), on.clock()),
-                new NamedServers(on.client(), on.nanos()),
-                new Leases(on.client(), on.namespace(), on.clock()),
-                on.layout()),
-            new Probes(on.observer(), on.peers(), on.surroundings()),
+                new ClusterFacts(dependencies.client(), dependencies.nanos()),
+                new FormerKubeVip(dependencies.client(), dependencies.clock()),
+                new NamedServers(dependencies.client(), dependencies.nanos()),
+                new Leases(dependencies.client(), dependencies.namespace(), dependencies.clock()),
+                dependencies.layout()),
+            new Probes(dependencies.observer(), dependencies.peers(), dependencies.lookups()),
             allocations,
-            on.clock());
-    keeper =
+            dependencies.clock());
+    serviceKeeper =
         new ServiceKeeper(
-            new ServiceStore(on.client(), on.namespace()), sources, on.apiPort(), on.nanos());
+            new ServiceStore(dependencies.client(), dependencies.namespace()),
+            sources,
+            dependencies.apiPort(),
+            dependencies.nanos());
     return sources.list();
   }
 
+  /** Gathers, plans, checks the gates, applies one step, and writes the status. */
   @Override
   public UpdateControl<ControlPlaneEndpoint> reconcile(
       ControlPlaneEndpoint endpoint, Context<ControlPlaneEndpoint> context) {
     if (context.isPrimaryResourceDeleted()) {
       allocations.release(endpoint.getMetadata().getName());
       states.remove(endpoint.getMetadata().getName());
-      on.surroundings().forget(endpoint.getMetadata().getName());
+      dependencies.lookups().forget(endpoint.getMetadata().getName());
       return UpdateControl.noUpdate(); // with deletionPolicy Orphan the data plane keeps running
     }
     if (Unreadable.is(endpoint)) {
       states.remove(endpoint.getMetadata().getName()); // its timers must not run meanwhile
-      new UnreadableReporter(on.client(), on.events(), on.clock()).report(endpoint);
+      new UnreadableReporter(dependencies.client(), dependencies.events(), dependencies.clock())
+          .report(endpoint);
       return UpdateControl.noUpdate();
     }
     EndpointState state = state(endpoint);
-    Snapshot seen = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
+    Snapshot snapshot = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
     if (!endpoint.getSpec().paused()) {
-      remind(seen, state);
+      nudgeLateNodes(snapshot, state);
       annotations.check(endpoint);
     }
     if (endpoint.isMarkedForDeletion()) {
-      return StatusWriter.written(removed(seen, state), endpoint, context);
+      return StatusWriter.writeIfRequested(removeDataPlane(snapshot, state), endpoint, context);
     }
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
-    removal.keepFinalizer(endpoint);
+    remover.updateFinalizer(endpoint);
     // First, because other checks may object to a mistaken edit without naming the cause.
-    Verdict edit = EditPolicy.mayApply(seen);
+    Verdict edit = EditPolicy.mayApply(snapshot);
     boolean held = !(edit instanceof Verdict.Allow);
     if (held) {
-      seen = gatherer.asServed(seen, state.gather());
+      snapshot = gatherer.asServed(snapshot, state.gather());
     }
-    EndpointPlan plan = seen.plan();
-    ServiceOutcome service = Objects.requireNonNull(keeper).step(seen, false);
-    Verdict verdict = held ? edit : verdict(seen, plan, service);
-    Outcome outcome = applied(seen, state, plan, verdict).with(service);
-    UpdateControl<ControlPlaneEndpoint> told = report(seen, state, outcome);
+    EndpointPlan plan = snapshot.plan();
+    ServiceOutcome service = Objects.requireNonNull(serviceKeeper).reconcile(snapshot, false);
+    Verdict verdict = held ? edit : checkGates(snapshot, plan, service);
+    Outcome outcome = applyNextStep(snapshot, state, plan, verdict).with(service);
+    return writeStatus(snapshot, state, outcome, endpoint, context);
+  }
+
+  private UpdateControl<ControlPlaneEndpoint> writeStatus(
+      Snapshot snapshot,
+      EndpointState state,
+      Outcome outcome,
+      ControlPlaneEndpoint endpoint,
+      Context<ControlPlaneEndpoint> context) {
+    UpdateControl<ControlPlaneEndpoint> update = report(snapshot, state, outcome);
     Duration pause =
-        Remover.hasRightFinalizer(endpoint) ? outcome.pause(seen) : StatusWriter.AFTER_CONFLICT;
-    long millis = Math.min(pause.toMillis(), told.getScheduleDelay().orElse(Long.MAX_VALUE));
-    return StatusWriter.written(told.rescheduleAfter(millis), endpoint, context);
+        Remover.hasRightFinalizer(endpoint) ? outcome.pause(snapshot) : StatusWriter.AFTER_CONFLICT;
+    long millis = Math.min(pause.toMillis(), update.getScheduleDelay().orElse(Long.MAX_VALUE));
+    return StatusWriter.writeIfRequested(update.rescheduleAfter(millis), endpoint, context);
   }
 
   /** An endpoint that was recreated under the same name gets an empty state. */
@@ -236,48 +264,52 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         (name, known) ->
             known != null && known.uid().equals(uid)
                 ? known
-                : EndpointState.empty(uid, on.json(), on.nanos()));
+                : EndpointState.empty(uid, dependencies.json(), dependencies.nanos()));
   }
 
   private UpdateControl<ControlPlaneEndpoint> report(
-      Snapshot seen, EndpointState state, Outcome outcome) {
-    answerGuard(seen, node -> DrainProgress.of(seen, outcome, node));
-    return reporter.report(seen, state.report(), outcome);
+      Snapshot snapshot, EndpointState state, Outcome outcome) {
+    answerDrainGuard(snapshot, node -> DrainProgress.of(snapshot, outcome, node));
+    return reporter.report(snapshot, state.report(), outcome);
   }
 
-  private void answerGuard(Snapshot seen, Function<String, Progress> progress) {
-    String node = seen.drain().permit().orElse(null);
+  private void answerDrainGuard(Snapshot snapshot, Function<String, Progress> progress) {
+    String node = snapshot.drain().permit().orElse(null);
     if (node != null) {
-      on.observer().drains().put(seen.name(), node, new Answer(progress.apply(node), seen.now()));
+      dependencies
+          .observer()
+          .drains()
+          .put(snapshot.name(), node, new Answer(progress.apply(node), snapshot.now()));
     }
   }
 
-  private void remind(Snapshot seen, EndpointState state) {
+  private void nudgeLateNodes(Snapshot snapshot, EndpointState state) {
     state
         .reminders()
-        .due(Reminders.late(seen.nodeConfigs(), seen.running()))
-        .forEach(node -> applier.nudge(seen, node));
+        .due(Reminders.late(snapshot.nodeConfigs(), snapshot.running()))
+        .forEach(node -> applier.nudge(snapshot, node));
   }
 
-  private Verdict verdict(Snapshot seen, EndpointPlan plan, ServiceOutcome service) {
+  private Verdict checkGates(Snapshot snapshot, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
             // This check comes first: waiting for agents starts them, and they need ports.
-            seen.numbers(),
-            secretIsWritten(seen.name()),
+            snapshot.numbers(),
+            secretIsWritten(snapshot.name()),
             service.mayDropAddresses(),
-            AddressConflicts.noKubeletTookOurs(seen),
-            EndpointPolicy.mayServe(seen),
-            PortPolicy.slotIsFree(seen),
-            on.images().mayRun(seen.name(), seen.spec()),
-            dataPlane.provider(seen.spec()).mayServe(seen),
-            seen.shrink().verdict(),
-            LastBackend.mayLeave(seen, plan),
-            AddressConflicts.nobodyHasNewOnes(seen)));
+            AddressConflicts.noKubeletTookOurs(snapshot),
+            EndpointPolicy.mayServe(snapshot),
+            PortPolicy.slotIsFree(snapshot),
+            dependencies.images().mayRun(snapshot.name(), snapshot.spec()),
+            dataPlane.provider(snapshot.spec()).mayServe(snapshot),
+            snapshot.shrink().verdict(),
+            LastBackend.mayLeave(snapshot, plan),
+            AddressConflicts.nobodyHasNewOnes(snapshot)));
   }
 
   private Verdict secretIsWritten(String name) {
-    return on.secretRefusal()
+    return dependencies
+        .secretRefusal()
         .get()
         .map(cause -> "ControlPlaneEndpoint %s: %s".formatted(name, cause))
         .<Verdict>map(text -> new Verdict.Reject(EndpointReason.SECRET_WRITE_FORBIDDEN, text))
@@ -285,84 +317,105 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   }
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */
-  private UpdateControl<ControlPlaneEndpoint> removed(Snapshot seen, EndpointState state) {
+  private UpdateControl<ControlPlaneEndpoint> removeDataPlane(
+      Snapshot snapshot, EndpointState state) {
     ServiceOutcome service =
-        Remover.removes(seen.endpoint())
-            ? Objects.requireNonNull(keeper).step(seen, true)
+        Remover.removes(snapshot.endpoint())
+            ? Objects.requireNonNull(serviceKeeper).reconcile(snapshot, true)
             : ServiceOutcome.OFF;
     Optional<String> waiting =
         service.inUse()
             ? Optional.of("Removing: " + service.waiting())
-            : removal.step(
-                seen, state.removal(), dataPlane.settingsOnRemoval(seen), dataPlane.running(seen));
+            : remover.removeNext(
+                snapshot,
+                state.removal(),
+                dataPlane.settingsOnRemoval(snapshot),
+                dataPlane.running(snapshot));
     if (waiting.isEmpty()) {
-      answerGuard(seen, node -> Progress.LEFT);
+      answerDrainGuard(snapshot, node -> Progress.LEFT);
       return UpdateControl.noUpdate();
     }
     EndpointReason reason =
-        seen.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
+        snapshot.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
     var step = new Step.Wait(reason, waiting.get());
-    return report(seen, state, new Outcome(seen.plan(), Rendering.NONE, step, null, service))
+    return report(
+            snapshot, state, new Outcome(snapshot.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
   }
 
-  private Outcome applied(Snapshot seen, EndpointState state, EndpointPlan plan, Verdict verdict) {
+  /** Decides the next step, and applies it unless the verdict or spec.paused forbids that. */
+  private Outcome applyNextStep(
+      Snapshot snapshot, EndpointState state, EndpointPlan plan, Verdict verdict) {
     boolean refused = plan.slot() < 0 || verdict instanceof Verdict.Reject;
-    Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(seen, plan);
+    Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(snapshot, plan);
     if (refused || NextStep.waits(verdict)) {
       // The numbers are not claimed, because another endpoint may have them.
       return new NextStep(
-              dataPlane.provider(seen.spec()), seen, state.rollout(), plan, rendering, Map.of())
+              dataPlane.provider(snapshot.spec()),
+              snapshot,
+              state.rollout(),
+              plan,
+              rendering,
+              Map.of())
           .after(verdict, Set.of());
     }
     ChildSettings settings =
-        state.leavingNodes().kept(dataPlane.settings(seen, plan), seen, on.observer()::ask);
+        state
+            .leavingNodes()
+            .keepPods(dataPlane.settings(snapshot, plan), snapshot, dependencies.observer()::ask);
     Map<Component, Workload> wanted =
-        dataPlane.workloads(seen, state.workloads(), plan, rendering, settings);
+        dataPlane.workloads(snapshot, state.workloads(), plan, rendering, settings);
     Map<Component, String> templates = new TreeMap<>();
     wanted.forEach((component, objects) -> templates.put(component, objects.templateHash()));
     var next =
         new NextStep(
-            dataPlane.provider(seen.spec()), seen, state.rollout(), plan, rendering, templates);
-    Set<Component> damaged = state.drift().damaged(seen, wanted);
-    if (seen.spec().paused()) {
+            dataPlane.provider(snapshot.spec()),
+            snapshot,
+            state.rollout(),
+            plan,
+            rendering,
+            templates);
+    Set<Component> damaged = state.drift().damaged(snapshot, wanted);
+    if (snapshot.spec().paused()) {
       return next.instead(next.after(verdict, damaged).step().paused());
     }
-    Outcome outcome = next.after(verdict, damaged, component -> dryRun(seen, wanted, component));
-    Optional<String> other = allocations.claim(seen.name(), plan.allocation());
+    Outcome outcome =
+        next.after(verdict, damaged, component -> dryRun(snapshot, wanted, component));
+    Optional<String> other = allocations.claim(snapshot.name(), plan.allocation());
     if (other.isPresent()) {
-      return next.instead(numbersTaken(seen.name(), other.get()));
+      return next.instead(numbersTaken(snapshot.name(), other.get()));
     }
     applier.apply(
-        seen,
+        snapshot,
         state.drift(),
         state.plannedMoves(),
         settings,
         plan.allocation(),
         wanted,
         outcome.step());
-    if (outcome.step() instanceof Step.WriteConfig w && seen.former().kubeVip() == null) {
-      adopted(seen, w.node());
+    if (outcome.step() instanceof Step.WriteConfig w && snapshot.former().kubeVip() == null) {
+      recordAdoption(snapshot, w.node());
     }
     return outcome;
   }
 
-  private Verdict dryRun(Snapshot seen, Map<Component, Workload> wanted, Component component) {
-    DaemonSet live = seen.daemonSets().get(component);
+  private Verdict dryRun(Snapshot snapshot, Map<Component, Workload> wanted, Component component) {
+    DaemonSet live = snapshot.daemonSets().get(component);
     return dryRuns.mayReplacePodOf(
         live != null ? live : Objects.requireNonNull(wanted.get(component)).daemonSet());
   }
 
   /** Records an Event for each virtual IP that the node had before Mainstay and keeps. */
-  private void adopted(Snapshot seen, String node) {
-    seen.former().nodes().keySet().stream()
-        .filter(address -> seen.former().of(address).contains(node))
-        .filter(address -> !seen.served().contains(address))
+  private void recordAdoption(Snapshot snapshot, String node) {
+    snapshot.former().nodes().keySet().stream()
+        .filter(address -> snapshot.former().of(address).contains(node))
+        .filter(address -> !snapshot.served().contains(address))
         .forEach(
             address ->
-                on.events()
+                dependencies
+                    .events()
                     .normal(
-                        seen.endpoint(),
+                        snapshot.endpoint(),
                         EndpointReason.ADOPTED,
                         "virtual IP %s is on node %s already; keepalived takes it over there."
                             .formatted(address, node)));

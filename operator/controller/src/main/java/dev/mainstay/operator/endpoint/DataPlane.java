@@ -66,9 +66,9 @@ record DataPlane(
   }
 
   /** The one that moves them now. kube-vip counts as soon as an agent keeps an address for it. */
-  Provider running(Snapshot seen) {
-    return seen.runsFurther() || seen.keepsAddress()
-        ? kubeVip(seen.spec())
+  Provider running(Snapshot snapshot) {
+    return snapshot.runsFurther() || snapshot.keepsAddress()
+        ? kubeVip(snapshot.spec())
         : new KeepalivedProvider();
   }
 
@@ -79,11 +79,12 @@ record DataPlane(
         : new BgpProvider(images.kubeVip(), bgp);
   }
 
-  Rendering rendering(Snapshot seen, EndpointPlan plan) {
+  Rendering rendering(Snapshot snapshot, EndpointPlan plan) {
     return new Rendering(
         plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
-        provider(seen.spec())
-            .texts(seen, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(seen))));
+        provider(snapshot.spec())
+            .texts(
+                snapshot, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(snapshot))));
   }
 
   /**
@@ -91,12 +92,16 @@ record DataPlane(
    * no API server.
    */
   Map<Component, Workload> workloads(
-      Snapshot seen, Cache cache, EndpointPlan plan, Rendering rendering, ChildSettings settings) {
-    ControlPlaneEndpointSpec spec = seen.spec();
+      Snapshot snapshot,
+      Cache cache,
+      EndpointPlan plan,
+      Rendering rendering,
+      ChildSettings settings) {
+    ControlPlaneEndpointSpec spec = snapshot.spec();
     var lb =
         new LbDaemonSet.Settings(
             images.loadBalancer(spec), spec.loadBalancer().maxConnections(), ca.get());
-    boolean keepalived = runsKeepalived(seen);
+    boolean keepalived = runsKeepalived(snapshot);
     List<Object> inputs = List.of(plan, rendering, settings, lb, keepalived);
     if (!cache.inputs.equals(inputs)) {
       cache.workloads = workloads(plan, rendering, settings, lb, keepalived);
@@ -129,21 +134,21 @@ record DataPlane(
   }
 
   /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
-  ChildSettings settings(Snapshot seen, EndpointPlan plan) {
+  ChildSettings settings(Snapshot snapshot, EndpointPlan plan) {
     Set<String> seated = new TreeSet<>(plan.candidates());
-    seated.addAll(seen.nodeConfigs().keySet());
-    return settings(seen, plan.slot(), seated);
+    seated.addAll(snapshot.nodeConfigs().keySet());
+    return settings(snapshot, plan.slot(), seated);
   }
 
   /** Settings for an endpoint that is being removed: no node keeps its pods. */
-  ChildSettings settingsOnRemoval(Snapshot seen) {
-    return settings(seen, seen.allocation().slot(), Set.of());
+  ChildSettings settingsOnRemoval(Snapshot snapshot) {
+    return settings(snapshot, snapshot.allocation().slot(), Set.of());
   }
 
-  private ChildSettings settings(Snapshot seen, int slot, Set<String> seated) {
-    ControlPlaneEndpointSpec spec = seen.spec();
+  private ChildSettings settings(Snapshot snapshot, int slot, Set<String> seated) {
+    ControlPlaneEndpointSpec spec = snapshot.spec();
     return new ChildSettings(
-        seen.name(),
+        snapshot.name(),
         namespace,
         slot,
         images.vip(spec),
@@ -152,18 +157,18 @@ record DataPlane(
         pullSecrets,
         seLinuxType,
         pagePort,
-        seen.cluster().layout());
+        snapshot.cluster().layout());
   }
 
   /**
    * Also while the nodes change to kube-vip, until the last keepalived has given its addresses up.
    */
-  private static boolean runsKeepalived(Snapshot seen) {
-    return seen.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
+  private static boolean runsKeepalived(Snapshot snapshot) {
+    return snapshot.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
         || NodeConfig.any(
-            seen.nodeConfigs().values(),
+            snapshot.nodeConfigs().values(),
             config ->
-                seen.addresses().stream()
+                snapshot.addresses().stream()
                     .anyMatch(a -> config.vrrp(a).isPresent() || config.keeps(a)));
   }
 }

@@ -7,7 +7,7 @@ import dev.mainstay.operator.endpoint.cluster.Remover.RemovalMemory;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.report.Reporter.ReportMemory;
-import dev.mainstay.operator.endpoint.rollout.Leavers;
+import dev.mainstay.operator.endpoint.rollout.LeavingNodes;
 import dev.mainstay.operator.endpoint.rollout.NextStep.RolloutMemory;
 import dev.mainstay.operator.vrrp.rollout.Reminders;
 import java.util.function.LongSupplier;
@@ -21,7 +21,7 @@ record EndpointState(
     String uid,
     GatherMemory gather,
     Reminders reminders,
-    Leavers leavingNodes,
+    LeavingNodes leavingNodes,
     DataPlane.Cache workloads,
     Drift drift,
     RolloutMemory rollout,
@@ -39,7 +39,7 @@ record EndpointState(
         uid,
         new GatherMemory(nanos),
         new Reminders(nanos),
-        new Leavers(nanos),
+        new LeavingNodes(nanos),
         new DataPlane.Cache(),
         new Drift(json),
         new RolloutMemory(nanos, holderInDoubt),

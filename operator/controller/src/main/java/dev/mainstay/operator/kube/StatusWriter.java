@@ -69,7 +69,7 @@ public final class StatusWriter {
    *
    * @return what is left for JOSDK: when to reconcile again
    */
-  public static <P extends HasMetadata> UpdateControl<P> written(
+  public static <P extends HasMetadata> UpdateControl<P> writeIfRequested(
       UpdateControl<P> decided, P resource, Context<P> context) {
     Optional<P> carrier = decided.getResource();
     if (!decided.isPatchStatus() || carrier.isEmpty()) {

@@ -66,7 +66,7 @@ final class LeaderParts {
             token::refusal,
             probes.observer,
             probes.peers,
-            probes.surroundings,
+            probes.lookups,
             events,
             probes.json,
             probes.clock,

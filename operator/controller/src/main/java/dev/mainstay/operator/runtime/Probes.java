@@ -3,13 +3,13 @@ package dev.mainstay.operator.runtime;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.CertificateWatch;
 import dev.mainstay.operator.endpoint.observe.ComponentClient;
 import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.observe.TokenWatch;
 import dev.mainstay.operator.endpoint.report.EndpointTraffic;
 import dev.mainstay.operator.endpoint.report.FaultTolerance;
@@ -66,7 +66,7 @@ final class Probes implements AutoCloseable {
   final EndpointObserver observer;
   final EndpointTraffic traffic;
   final PeerTransitions peers;
-  final Surroundings surroundings;
+  final BackgroundLookups lookups;
   private final CertificateWatch certificates;
   private final PeriodicTask certificateReads;
   final ComponentWatch components;
@@ -116,8 +116,8 @@ final class Probes implements AutoCloseable {
                 settings.httpPort(),
                 threads),
             nanos);
-    surroundings =
-        new Surroundings(
+    lookups =
+        new BackgroundLookups(
             threads, nanos, certificates, components::health, tokens::line, observer::changed);
     etcdMetrics =
         new MetricsPort(

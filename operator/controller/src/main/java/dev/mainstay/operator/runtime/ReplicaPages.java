@@ -29,7 +29,7 @@ record ReplicaPages(
   HttpPages serve() throws IOException {
     var endpointMetrics =
         new EndpointMetrics(
-            probes.observer, probes.surroundings::expiries, probes.clock, probes.registry);
+            probes.observer, probes.lookups::expiries, probes.clock, probes.registry);
     var conditionMetrics = new ConditionMetrics(probes.registry);
     var componentMetrics = new ComponentMetrics(probes.registry);
     ReplicaMetrics.register(probes.registry, this::leading, () -> session.get() != null);

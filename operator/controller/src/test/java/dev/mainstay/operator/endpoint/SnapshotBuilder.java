@@ -12,12 +12,12 @@ import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.Shrink;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
@@ -79,7 +79,7 @@ public final class SnapshotBuilder {
   private Allocation allocation = new Allocation(0, Map.of());
   private Leftovers leftovers = new Leftovers("mainstay-system", Map.of());
   private FormerOwners former = FormerOwners.NONE;
-  private Surroundings.Findings surroundings = Surroundings.Findings.NONE;
+  private BackgroundLookups.Findings findings = BackgroundLookups.Findings.NONE;
   private Drain drain = Drain.NONE;
 
   public SnapshotBuilder(ControlPlaneEndpointSpec spec) {
@@ -311,8 +311,8 @@ public final class SnapshotBuilder {
     return this;
   }
 
-  public SnapshotBuilder surroundings(Surroundings.Findings found) {
-    surroundings = found;
+  public SnapshotBuilder findings(BackgroundLookups.Findings found) {
+    findings = found;
     return this;
   }
 
@@ -361,7 +361,7 @@ public final class SnapshotBuilder {
         Holders.of(addresses, nodes.keySet(), view, now, "observer", Map.of(), leases),
         moves,
         former,
-        surroundings,
+        findings,
         drain);
   }
 }

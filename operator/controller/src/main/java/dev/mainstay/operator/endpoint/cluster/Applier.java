@@ -60,7 +60,7 @@ public final class Applier {
     this.json = json;
   }
 
-  private void end(
+  private void deleteOldHolderPod(
       Snapshot snapshot, PlannedMoves moves, boolean planned, String node, @Nullable String pod) {
     if (planned) {
       moves.recordReplacement(node, snapshot.now());
@@ -112,7 +112,7 @@ public final class Applier {
         files.remove(r.node());
         log(snapshot, r.node(), "keepalived configuration taken away%s", "");
         String key = ConfigMaps.vipKey(r.node());
-        replaced(snapshot, ConfigMaps.vip(settings, files, text(allocation)))
+        applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation)))
             .ifPresent(
                 left -> {
                   if (left.getData() != null && left.getData().containsKey(key)) {
@@ -133,7 +133,9 @@ public final class Applier {
                       leases
                           .pass(lease, pods.keySet(), p)
                           .ifPresent(
-                              node -> end(snapshot, moves, p.planned(), node, pods.get(node))));
+                              node ->
+                                  deleteOldHolderPod(
+                                      snapshot, moves, p.planned(), node, pods.get(node))));
       case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
       case Step.HandOver h -> {}
       case Step.Wait w -> prune(snapshot, wanted);
@@ -162,7 +164,7 @@ public final class Applier {
     texts.forEach(
         (node, text) ->
             log(snapshot, node, "keepalived configuration %s written", ConfigHash.of(text)));
-    if (replaced(snapshot, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
+    if (applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
       texts.keySet().forEach(node -> nudge(snapshot, node));
     }
   }
@@ -172,7 +174,7 @@ public final class Applier {
    * read. Otherwise a leader that was frozen for a while would remove a node that the next leader
    * added. Empty if somebody changed it.
    */
-  private Optional<ConfigMap> replaced(Snapshot snapshot, ConfigMap vip) {
+  private Optional<ConfigMap> applyIfUnchanged(Snapshot snapshot, ConfigMap vip) {
     int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
     vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
     ConfigMap read = snapshot.configMaps().get(vip.getMetadata().getName());
@@ -200,7 +202,8 @@ public final class Applier {
       Map<Component, Workload> wanted,
       Component component) {
     if (component.equals(Component.VIP)) {
-      if (replaced(snapshot, ConfigMaps.vip(settings, snapshot.nodeConfigs(), text(allocation)))
+      if (applyIfUnchanged(
+              snapshot, ConfigMaps.vip(settings, snapshot.nodeConfigs(), text(allocation)))
           .isEmpty()) {
         return;
       }

@@ -10,10 +10,10 @@ import dev.mainstay.operator.endpoint.facts.ServedSpec;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.endpoint.facts.Stopwatch;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.Numbers;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
@@ -75,7 +75,7 @@ public final class Gatherer {
 
   /** Probes of this replica and of the others. They observe nodes and network. */
   public record Probes(
-      EndpointObserver observer, PeerTransitions peers, Surroundings surroundings) {}
+      EndpointObserver observer, PeerTransitions peers, BackgroundLookups lookups) {}
 
   /** What earlier snapshots of one endpoint have shown. */
   public static final class GatherMemory {
@@ -114,9 +114,9 @@ public final class Gatherer {
   public Snapshot gather(ControlPlaneEndpoint endpoint, GatherMemory memory) {
     probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
-    Snapshot seen =
-        gather(endpoint, memory, question -> probes.surroundings().look(name, question));
-    for (String node : newlyIpv6Only(seen.nodes().values(), memory.withoutIpv4)) {
+    Snapshot snapshot =
+        gather(endpoint, memory, question -> probes.lookups().latest(name, question));
+    for (String node : newlyIpv6Only(snapshot.nodes().values(), memory.withoutIpv4)) {
       LOG.atWarn()
           .addKeyValue("name", name)
           .addKeyValue("node", node)
@@ -125,11 +125,11 @@ public final class Gatherer {
                   + " IPv4: it gets no virtual IP and is no backend. Add an IPv4 address to its"
                   + " kubelet's --node-ip, or use an IPv6 virtual IP");
     }
-    return seen;
+    return snapshot;
   }
 
-  /** Nodes with only IPv6 that are not among those {@code told}. They are added there. */
-  static List<String> newlyIpv6Only(Collection<Node> nodes, Set<String> told) {
+  /** Nodes with only IPv6 that are not among those {@code logged}. They are added there. */
+  static List<String> newlyIpv6Only(Collection<Node> nodes, Set<String> logged) {
     List<String> found =
         nodes.stream()
             .filter(node -> node.internalIp().isEmpty())
@@ -139,19 +139,19 @@ public final class Gatherer {
                         .anyMatch(a -> a.family() == IpAddress.Family.IPV6))
             .map(Node::name)
             .toList();
-    told.retainAll(found);
-    return found.stream().filter(told::add).toList();
+    logged.retainAll(found);
+    return found.stream().filter(logged::add).toList();
   }
 
   /** The same for the spec that is served. Two questions would displace each other for ever. */
   public Snapshot asServed(Snapshot wanted, GatherMemory memory) {
-    return gather(ServedSpec.of(wanted), memory, question -> wanted.surroundings());
+    return gather(ServedSpec.of(wanted), memory, question -> wanted.findings());
   }
 
   private Snapshot gather(
       ControlPlaneEndpoint endpoint,
       GatherMemory memory,
-      Function<Surroundings.Question, Surroundings.Findings> surroundings) {
+      Function<BackgroundLookups.Question, BackgroundLookups.Findings> findings) {
     String name = endpoint.getMetadata().getName();
     Map<String, String> labels = endpoint.getSpec().nodeLabels();
     List<IpAddress> addresses = SpecValues.addresses(endpoint.getSpec());
@@ -185,9 +185,9 @@ public final class Gatherer {
             endpoint,
             allConfigMaps,
             sources.endpoints.list(e -> true).map(e -> e.getMetadata().getName()).collect(toSet()));
-    Surroundings.Findings found =
-        surroundings.apply(
-            new Surroundings.Question(
+    BackgroundLookups.Findings found =
+        findings.apply(
+            new BackgroundLookups.Question(
                 apiServers(nodes),
                 facts.apiPort(),
                 names(view, servers),

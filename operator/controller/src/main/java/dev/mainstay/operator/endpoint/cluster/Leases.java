@@ -89,7 +89,7 @@ public record Leases(KubernetesClient client, String namespace, Clock clock) {
       lease.getSpec().setHolderIdentity(OPERATOR);
       lease.getSpec().setLeaseDurationSeconds((int) TAKEN.toSeconds());
       lease.getSpec().setRenewTime(now);
-      if (written(lease).isPresent()) {
+      if (tryUpdate(lease).isPresent()) {
         return;
       }
     }
@@ -103,7 +103,7 @@ public record Leases(KubernetesClient client, String namespace, Clock clock) {
   }
 
   /** Fails if the Lease has just been renewed. Empty then. */
-  private Optional<Lease> written(Lease lease) {
+  private Optional<Lease> tryUpdate(Lease lease) {
     try {
       return Optional.of(client.resource(lease).update());
     } catch (KubernetesClientException e) {
@@ -153,7 +153,7 @@ public record Leases(KubernetesClient client, String namespace, Clock clock) {
       }
       lease.getSpec().setHolderIdentity(step.successor());
       lease.getSpec().setLeaseDurationSeconds(step.seconds());
-      Optional<Lease> passed = written(lease);
+      Optional<Lease> passed = tryUpdate(lease);
       if (passed.isPresent()) {
         awaitRenewal(name, passed.get(), Duration.ofSeconds(step.retrySeconds()));
         return Optional.of(holder);

@@ -24,18 +24,18 @@ final class OldConfigs {
 
   private OldConfigs() {}
 
-  static List<String> of(Snapshot seen, Collection<Workload> wanted) {
+  static List<String> of(Snapshot snapshot, Collection<Workload> wanted) {
     Set<String> named = new HashSet<>();
     wanted.stream()
         .flatMap(w -> w.configs().stream())
         .forEach(c -> named.add(c.getMetadata().getName()));
     Stream.concat(
-            seen.pods().stream().map(p -> p.getSpec()),
-            seen.daemonSets().values().stream().map(d -> d.getSpec().getTemplate().getSpec()))
+            snapshot.pods().stream().map(p -> p.getSpec()),
+            snapshot.daemonSets().values().stream().map(d -> d.getSpec().getTemplate().getSpec()))
         .flatMap(OldConfigs::configMaps)
         .forEach(named::add);
     return unnamed(
-        seen.configMaps().values().stream()
+        snapshot.configMaps().values().stream()
             .filter(c -> Boolean.TRUE.equals(c.getImmutable()))
             .filter(c -> c.getMetadata().getCreationTimestamp() != null)
             .map(

@@ -78,14 +78,14 @@ public record Remover(
   }
 
   /** Adds the finalizer if the policy is Delete, and removes it if it is not. */
-  public void keepFinalizer(ControlPlaneEndpoint endpoint) {
+  public void updateFinalizer(ControlPlaneEndpoint endpoint) {
     if (!hasRightFinalizer(endpoint)) {
       List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
       if (!finalizers.remove(FINALIZER)) {
         finalizers.add(FINALIZER);
       }
       try {
-        patch(endpoint, finalizers);
+        patchFinalizers(endpoint, finalizers);
       } catch (KubernetesClientException e) {
         if (!ServerSideApply.isConflict(e)) {
           throw e;
@@ -101,14 +101,14 @@ public record Remover(
    * @param running the provider that has the addresses now
    * @return what is being waited for; empty when nothing is left to do
    */
-  public Optional<String> step(
-      Snapshot seen, RemovalMemory memory, ChildSettings settings, Provider running) {
-    ControlPlaneEndpoint endpoint = seen.endpoint();
+  public Optional<String> removeNext(
+      Snapshot snapshot, RemovalMemory memory, ChildSettings settings, Provider running) {
+    ControlPlaneEndpoint endpoint = snapshot.endpoint();
     if (!endpoint.hasFinalizer(FINALIZER)) {
       return Optional.empty();
     }
     if (endpoint.getSpec().deletionPolicy() == DeletionPolicy.Orphan) {
-      keepFinalizer(
+      updateFinalizer(
           endpoint); // the policy was changed during the removal, so the remaining objects stay
       return Optional.empty();
     }
@@ -121,32 +121,33 @@ public record Remover(
     Duration age = memory.age.time(true);
     // Until then all addresses would stay on their node.
     if (age.compareTo(Removal.HEARING_LIMIT) < 0
-        && !ClusterUse.isResolved(seen.cluster().servers(), seen.surroundings().resolved())) {
+        && !ClusterUse.isResolved(snapshot.cluster().servers(), snapshot.findings().resolved())) {
       return Optional.of(
           "Removing: the server that ConfigMap %s names is being resolved."
               .formatted(NamedServer.KUBEADM));
     }
-    if (!kept(seen).isEmpty() && !running.canLeaveAddress()) {
+    if (!kept(snapshot).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
           ("Removing: waiting, because ConfigMap %s names virtual IP %s, and %s would take it"
                   + " away from the cluster. Set spec.deletionPolicy to Orphan, or let the cluster"
                   + " use another server first.")
-              .formatted(NamedServer.KUBEADM, IpAddress.join(", ", kept(seen)), running.name()));
+              .formatted(
+                  NamedServer.KUBEADM, IpAddress.join(", ", kept(snapshot)), running.name()));
     }
-    Removal.State state = state(seen, age);
+    Removal.State state = state(snapshot, age);
     Removal.Action action = Removal.next(state);
     return switch (action) {
       case Removal.Action.RemoveConfigs s -> {
         state.holders().stream()
             .filter(s.nodes()::contains)
             .forEach(node -> memory.lastHolder = node);
-        memory.kept = kept(seen);
-        removeConfigs(seen, settings, s.nodes(), s.mayKeep() ? kept(seen) : Set.of());
+        memory.kept = kept(snapshot);
+        removeConfigs(snapshot, settings, s.nodes(), s.mayKeep() ? kept(snapshot) : Set.of());
         yield Optional.of(
             "Removing: keepalived of %s is told to stop.".formatted(String.join(", ", s.nodes())));
       }
       case Removal.Action.DeleteDaemonSets d -> {
-        d.components().forEach(c -> applier.delete(seen, c));
+        d.components().forEach(c -> applier.delete(snapshot, c));
         yield Optional.of("Removing: the pods are told to end.");
       }
       case Removal.Action.DeleteConfigMaps d -> {
@@ -156,33 +157,35 @@ public record Remover(
       }
       case Removal.Action.Wait w -> Optional.of(w.message());
       case Removal.Action.Release r -> {
-        release(seen, memory, r.unconfirmed());
+        release(snapshot, memory, r.unconfirmed());
         yield Optional.empty();
       }
     };
   }
 
   private void removeConfigs(
-      Snapshot seen, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
-    Map<String, String> left = new TreeMap<>(seen.nodeConfigs());
+      Snapshot snapshot, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
+    Map<String, String> left = new TreeMap<>(snapshot.nodeConfigs());
     left.keySet().removeAll(nodes);
-    log(seen, "keepalived is told to stop on " + String.join(", ", nodes));
-    applier.apply(ConfigMaps.vipOnRemoval(settings, left, applier.text(seen.allocation()), kept));
-    nodes.forEach(node -> applier.nudge(seen, node));
+    log(snapshot, "keepalived is told to stop on " + String.join(", ", nodes));
+    applier.apply(
+        ConfigMaps.vipOnRemoval(settings, left, applier.text(snapshot.allocation()), kept));
+    nodes.forEach(node -> applier.nudge(snapshot, node));
   }
 
   /** Virtual IPs that stay on their node, because the cluster would lose its API without them. */
-  private static Set<IpAddress> kept(Snapshot seen) {
+  private static Set<IpAddress> kept(Snapshot snapshot) {
     // An edit that was held back has removed an address from the spec only.
-    Set<IpAddress> addresses = new TreeSet<>(seen.addresses());
-    addresses.addAll(seen.planes().own().addresses());
-    return ClusterUse.named(addresses, seen.cluster().servers(), seen.surroundings().resolved());
+    Set<IpAddress> addresses = new TreeSet<>(snapshot.addresses());
+    addresses.addAll(snapshot.planes().own().addresses());
+    return ClusterUse.named(
+        addresses, snapshot.cluster().servers(), snapshot.findings().resolved());
   }
 
-  private void release(Snapshot seen, RemovalMemory memory, Set<String> unconfirmed) {
-    applier.deleteLeases(seen.name());
-    ControlPlaneEndpoint endpoint = seen.endpoint();
-    Set<IpAddress> kept = memory.kept.isEmpty() ? kept(seen) : memory.kept;
+  private void release(Snapshot snapshot, RemovalMemory memory, Set<String> unconfirmed) {
+    applier.deleteLeases(snapshot.name());
+    ControlPlaneEndpoint endpoint = snapshot.endpoint();
+    Set<IpAddress> kept = memory.kept.isEmpty() ? kept(snapshot) : memory.kept;
     if (!kept.isEmpty()) {
       events.normal(
           endpoint,
@@ -208,22 +211,22 @@ public record Remover(
                   + " with ip addr del.%s")
               .formatted(
                   String.join(", ", unconfirmed),
-                  seen.allocation().slot(),
-                  seen.hasIpv6()
+                  snapshot.allocation().slot(),
+                  snapshot.hasIpv6()
                       ? " An IPv6 address has no such label: look for "
-                          + IpAddress.join(", ", seen.addresses())
+                          + IpAddress.join(", ", snapshot.addresses())
                           + "."
                       : ""));
     }
     List<String> finalizers = new ArrayList<>(endpoint.getMetadata().getFinalizers());
     finalizers.remove(FINALIZER);
-    patch(endpoint, finalizers);
+    patchFinalizers(endpoint, finalizers);
   }
 
   /**
    * Fails if the resource has changed, so that another controller's finalizer does not get lost.
    */
-  private void patch(ControlPlaneEndpoint endpoint, List<String> finalizers) {
+  private void patchFinalizers(ControlPlaneEndpoint endpoint, List<String> finalizers) {
     Map<String, Object> metadata = new TreeMap<>();
     metadata.put("finalizers", finalizers);
     metadata.put("resourceVersion", endpoint.getMetadata().getResourceVersion());
@@ -236,15 +239,16 @@ public record Remover(
             Serialization.asJson(Map.of("metadata", metadata)));
   }
 
-  private Removal.State state(Snapshot seen, Duration age) {
+  private Removal.State state(Snapshot snapshot, Duration age) {
     Set<String> running = new TreeSet<>();
     Set<String> holders = new TreeSet<>();
-    seen.view()
+    snapshot
+        .view()
         .nodes()
         .forEach(
             (node, sight) -> {
               List<NodeReport.Vrrp> vrrp =
-                  sight.fresh(seen.now()).map(NodeReport::vrrp).orElse(List.of());
+                  sight.fresh(snapshot.now()).map(NodeReport::vrrp).orElse(List.of());
               if (!vrrp.isEmpty()) {
                 running.add(node);
               }
@@ -254,26 +258,26 @@ public record Remover(
             });
     Map<Component, Set<String>> pods = new TreeMap<>();
     Set<String> unready = new TreeSet<>();
-    for (Pod pod : seen.pods()) {
+    for (Pod pod : snapshot.pods()) {
       String node = pod.getSpec().getNodeName();
       Optional<Component> component = Component.of(pod);
       if (node == null || component.isEmpty()) {
         continue;
       }
-      if (Optional.ofNullable(seen.nodes().get(node)).filter(Node::ready).isPresent()) {
+      if (Optional.ofNullable(snapshot.nodes().get(node)).filter(Node::ready).isPresent()) {
         pods.computeIfAbsent(component.get(), c -> new TreeSet<>()).add(node);
       } else if (!component.get().balances()) {
         unready.add(node);
       }
     }
     return new Removal.State(
-        seen.nodeConfigs().keySet(),
+        snapshot.nodeConfigs().keySet(),
         holders,
         running,
-        seen.daemonSets().keySet(),
+        snapshot.daemonSets().keySet(),
         pods,
         unready,
-        configMaps(seen.name()),
+        configMaps(snapshot.name()),
         age);
   }
 
@@ -294,8 +298,8 @@ public record Remover(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static void log(Snapshot seen, String text) {
-    log(seen.name(), text);
+  private static void log(Snapshot snapshot, String text) {
+    log(snapshot.name(), text);
   }
 
   private static void log(String name, String text) {

@@ -61,26 +61,27 @@ public final class ServiceKeeper {
    *
    * @param removing whether the data plane is being removed
    */
-  public ServiceOutcome step(Snapshot seen, boolean removing) {
-    Optional<Condition> before = condition(seen);
+  public ServiceOutcome reconcile(Snapshot snapshot, boolean removing) {
+    Optional<Condition> before = condition(snapshot);
     boolean used =
-        seen.spec().servesKubernetesService() || seen.configMaps().containsKey(KeptPort.CONFIG_MAP);
+        snapshot.spec().servesKubernetesService()
+            || snapshot.configMaps().containsKey(KeptPort.CONFIG_MAP);
     if (!used && has(before, EndpointReason.NOT_REQUESTED)) {
       return ServiceOutcome.OFF;
     }
-    if (used && !removing && isAhead(seen)) {
+    if (used && !removing && isAhead(snapshot)) {
       return new ServiceOutcome(
           Line.unknown(
               "Service default/kubernetes is left as it is until the data plane has the addresses"
                   + " and the port of the spec."),
           false);
     }
-    String oldest = sources.oldestWithService().orElse(seen.name());
+    String oldest = sources.oldestWithService().orElse(snapshot.name());
 
     try {
-      return step(
-          family -> ServiceWish.of(seen, family, removing, oldest, operatorPort),
-          seen.spec().paused(),
+      return reconcile(
+          family -> ServiceWish.of(snapshot, family, removing, oldest, operatorPort),
+          snapshot.spec().paused(),
           before);
     } catch (KubernetesClientException e) {
       // A failover must be reported also while etcd elects a leader and requests fail.
@@ -90,7 +91,7 @@ public final class ServiceKeeper {
               || has(before, EndpointReason.NOT_OBSERVED);
       if (nothingToDo
           && !removing
-          && before.orElseThrow().observedGeneration() == seen.generation()) {
+          && before.orElseThrow().observedGeneration() == snapshot.generation()) {
         return new ServiceOutcome(notRead(e), false);
       }
       throw e;
@@ -98,12 +99,13 @@ public final class ServiceKeeper {
   }
 
   /** Whether the spec would send pods to an address or a port that is not served. */
-  private static boolean isAhead(Snapshot seen) {
-    return !(EditPolicy.mayApply(seen) instanceof Verdict.Allow)
-        || seen.planes().own().ports().stream().anyMatch(port -> port != seen.spec().port());
+  private static boolean isAhead(Snapshot snapshot) {
+    return !(EditPolicy.mayApply(snapshot) instanceof Verdict.Allow)
+        || snapshot.planes().own().ports().stream()
+            .anyMatch(port -> port != snapshot.spec().port());
   }
 
-  private synchronized ServiceOutcome step(
+  private synchronized ServiceOutcome reconcile(
       Function<Family, ServiceWish> wishes, boolean paused, Optional<Condition> before) {
     ServiceObjects is = store.read(sources.keptPort());
     ServiceWish wish = wishes.apply(is.main().family());
@@ -168,8 +170,10 @@ public final class ServiceKeeper {
     return Duration.ofNanos(nanos.getAsLong() - time);
   }
 
-  private static Optional<Condition> condition(Snapshot seen) {
-    return Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::conditions).stream()
+  private static Optional<Condition> condition(Snapshot snapshot) {
+    return Optional.ofNullable(snapshot.status())
+        .map(ControlPlaneEndpointStatus::conditions)
+        .stream()
         .flatMap(List::stream)
         .filter(c -> c.type().equals(ConditionType.SERVICE_USES_ENDPOINT.text()))
         .findFirst();

@@ -49,12 +49,12 @@ public record DataPlanes(
 
     /** A silent node may have the address, so every node that knows it has to say otherwise. */
     private boolean idle(IpAddress address) {
-      Set<String> told = new TreeSet<>(written.keySet());
-      told.removeIf(node -> !NodeConfig.read(written.getOrDefault(node, "")).has(address));
+      Set<String> configured = new TreeSet<>(written.keySet());
+      configured.removeIf(node -> !NodeConfig.read(written.getOrDefault(node, "")).has(address));
       List<NodeReport.Vrrp> states =
           instances().stream().filter(vrrp -> vrrp.address().equals(address)).toList();
-      return !(told.isEmpty() && states.isEmpty())
-          && reports.keySet().containsAll(told)
+      return !(configured.isEmpty() && states.isEmpty())
+          && reports.keySet().containsAll(configured)
           && states.stream().noneMatch(this::active);
     }
 

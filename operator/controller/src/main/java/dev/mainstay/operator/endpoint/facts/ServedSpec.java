@@ -21,16 +21,16 @@ public final class ServedSpec {
   private ServedSpec() {}
 
   /** A copy of the resource with the addresses, the port and the nodes of its data plane. */
-  public static ControlPlaneEndpoint of(Snapshot seen) {
-    ControlPlaneEndpointSpec spec = seen.spec();
-    RunningConfig own = seen.planes().own();
+  public static ControlPlaneEndpoint of(Snapshot snapshot) {
+    ControlPlaneEndpointSpec spec = snapshot.spec();
+    RunningConfig own = snapshot.planes().own();
     Map<String, String> labels = own.nodeLabels().orElse(spec.nodeLabels());
     var copy = new ControlPlaneEndpoint();
-    copy.setMetadata(seen.endpoint().getMetadata());
-    copy.setStatus(seen.endpoint().getStatus());
+    copy.setMetadata(snapshot.endpoint().getMetadata());
+    copy.setStatus(snapshot.endpoint().getStatus());
     copy.setSpec(
         new ControlPlaneEndpointSpec(
-            virtualIps(seen),
+            virtualIps(snapshot),
             own.hasOtherPortThan(spec.port())
                 ? own.ports().stream().min(Comparator.naturalOrder()).orElseThrow()
                 : spec.port(),
@@ -48,22 +48,22 @@ public final class ServedSpec {
   }
 
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
-  private static List<VirtualIP> virtualIps(Snapshot seen) {
+  private static List<VirtualIP> virtualIps(Snapshot snapshot) {
     List<IpAddress> order =
-        seen.nodeConfigs().values().stream()
+        snapshot.nodeConfigs().values().stream()
             .flatMap(text -> NodeConfig.read(text).vips().stream())
             .map(NodeConfig.Vip::address)
             .toList();
-    return seen.planes().given().stream()
+    return snapshot.planes().given().stream()
         .sorted()
         .sorted(Comparator.comparingInt(order::indexOf))
-        .map(address -> virtualIp(seen, address))
+        .map(address -> virtualIp(snapshot, address))
         .toList();
   }
 
-  private static VirtualIP virtualIp(Snapshot seen, IpAddress address) {
+  private static VirtualIP virtualIp(Snapshot snapshot, IpAddress address) {
     List<String> nics =
-        Stream.ofNullable(seen.allocation().instances().get(address))
+        Stream.ofNullable(snapshot.allocation().instances().get(address))
             .flatMap(instance -> instance.seats().values().stream())
             .map(Allocation.Seat::iface)
             .filter(nic -> !nic.equals(SpecValues.LOOPBACK))

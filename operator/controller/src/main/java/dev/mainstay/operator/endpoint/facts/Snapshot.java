@@ -4,11 +4,11 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
@@ -82,7 +82,7 @@ public record Snapshot(
     Holders holders,
     List<Transition> moves,
     FormerOwners former,
-    Surroundings.Findings surroundings,
+    BackgroundLookups.Findings findings,
     Drain drain) {
 
   /**

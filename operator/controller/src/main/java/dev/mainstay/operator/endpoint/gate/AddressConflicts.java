@@ -26,28 +26,28 @@ public final class AddressConflicts {
    * A kubelet without --node-ip takes any address of its interfaces for its own, also the virtual
    * IP. The node's backend and VRRP source would then be the virtual IP itself.
    */
-  public static Verdict noKubeletTookOurs(Snapshot seen) {
-    for (IpAddress address : seen.addresses()) {
+  public static Verdict noKubeletTookOurs(Snapshot snapshot) {
+    for (IpAddress address : snapshot.addresses()) {
       List<String> nodes =
-          seen.cluster().nodes().stream()
+          snapshot.cluster().nodes().stream()
               .filter(node -> node.lists(address))
               .map(Node::name)
               .sorted()
               .toList();
-      if (seen.served().contains(address) && !nodes.isEmpty()) {
+      if (snapshot.served().contains(address) && !nodes.isEmpty()) {
         return new Reject(
             EndpointReason.NODE_USES_VIRTUAL_IP,
             ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet took it"
                     + " for the node's own. What runs goes on, nothing is changed until that ends."
                     + " Start that kubelet with --node-ip=<the node's own address>%s%s.")
                 .formatted(
-                    seen.name(),
+                    snapshot.name(),
                     String.join(", ", nodes),
-                    field(seen, address),
-                    seen.hasIpv6()
+                    field(snapshot, address),
+                    snapshot.hasIpv6()
                         ? ", on a dual-stack node one of each family with a comma between"
                         : "",
-                    placeOfNodeIp(seen.cluster().layout())));
+                    placeOfNodeIp(snapshot.cluster().layout())));
       }
     }
     return new Allow();
@@ -66,37 +66,37 @@ public final class AddressConflicts {
    * Before an address is first used, no other host may have it. A selected node that has it may
    * keep it. An address that is already served answers because of us, so it is not checked.
    */
-  public static Verdict nobodyHasNewOnes(Snapshot seen) {
-    for (IpAddress address : seen.addresses()) {
-      if (seen.served().contains(address)) {
+  public static Verdict nobodyHasNewOnes(Snapshot snapshot) {
+    for (IpAddress address : snapshot.addresses()) {
+      if (snapshot.served().contains(address)) {
         continue;
       }
-      Optional<String> deleted = seen.leftovers().owner(address);
+      Optional<String> deleted = snapshot.leftovers().owner(address);
       if (deleted.isPresent()) {
-        return leftBehind(seen, address, deleted.get());
+        return leftBehind(snapshot, address, deleted.get());
       }
-      AddressProbe.Use use = seen.surroundings().uses().get(address);
+      AddressProbe.Use use = snapshot.findings().uses().get(address);
       if (use == null) {
         return new Hold(
             EndpointReason.CHECKING_ADDRESS,
             "ControlPlaneEndpoint %s: checking whether somebody has %s already."
-                .formatted(seen.name(), field(seen, address)));
+                .formatted(snapshot.name(), field(snapshot, address)));
       }
-      if (!seen.former().of(address).isEmpty()) {
-        Verdict verdict = nodesHave(seen, address, use);
+      if (!snapshot.former().of(address).isEmpty()) {
+        Verdict verdict = nodesHave(snapshot, address, use);
         if (verdict instanceof Allow) {
           continue;
         }
         return verdict;
       }
-      if (use.inUse() && !seen.former().silent().isEmpty()) {
+      if (use.inUse() && !snapshot.former().silent().isEmpty()) {
         return new Hold(
             EndpointReason.WAITING_FOR_AGENTS,
             "ControlPlaneEndpoint %s: %s is in use on the network already. Node %s may have it, and has not reported yet."
                 .formatted(
-                    seen.name(),
-                    field(seen, address),
-                    String.join(", ", new TreeSet<>(seen.former().silent()))));
+                    snapshot.name(),
+                    field(snapshot, address),
+                    String.join(", ", new TreeSet<>(snapshot.former().silent()))));
       }
       if (use.inUse()) {
         return new Reject(
@@ -106,8 +106,8 @@ public final class AddressConflicts {
                     + " your own, a DHCP lease), or choose a free address; this is looked at again"
                     + " every few seconds.")
                 .formatted(
-                    seen.name(),
-                    field(seen, address),
+                    snapshot.name(),
+                    field(snapshot, address),
                     use.hardwareAddress() == null
                         ? ""
                         : ", by hardware address " + use.hardwareAddress()));
@@ -117,48 +117,49 @@ public final class AddressConflicts {
   }
 
   /** Checks whether the nodes that have the address may keep it. */
-  private static Verdict nodesHave(Snapshot seen, IpAddress address, AddressProbe.Use use) {
-    Set<String> nodes = seen.former().of(address);
+  private static Verdict nodesHave(Snapshot snapshot, IpAddress address, AddressProbe.Use use) {
+    Set<String> nodes = snapshot.former().of(address);
     String other = use.hardwareAddress();
-    if (other != null && !seen.former().isNodes(address, other)) {
+    if (other != null && !snapshot.former().isNodes(address, other)) {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is on node %s, but also on another machine, with hardware"
                   + " address %s. Take it away there; this is looked at again every few seconds.")
-              .formatted(seen.name(), field(seen, address), String.join(", ", nodes), other));
+              .formatted(
+                  snapshot.name(), field(snapshot, address), String.join(", ", nodes), other));
     }
-    String kubeVip = seen.former().kubeVip();
-    if (kubeVip != null && runsKeepalived(seen)) {
+    String kubeVip = snapshot.former().kubeVip();
+    if (kubeVip != null && runsKeepalived(snapshot)) {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived runs already for the"
                   + " other virtual IPs, so it cannot wait until kube-vip stops. Give this address a"
                   + " ControlPlaneEndpoint of its own, or stop kube-vip on all nodes.")
-              .formatted(seen.name(), field(seen, address), kubeVip));
+              .formatted(snapshot.name(), field(snapshot, address), kubeVip));
     }
     Set<String> managed = new TreeSet<>(nodes);
-    managed.retainAll(seen.former().keepalived());
+    managed.retainAll(snapshot.former().keepalived());
     return managed.isEmpty()
-        ? noUnknownKubeVip(seen, address)
+        ? noUnknownKubeVip(snapshot, address)
         : new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
                     + " Mainstay's manages it. Stop that on all nodes, on %3$s last: systemctl disable"
                     + " --now keepalived. Mainstay then takes the address by itself.")
-                .formatted(seen.name(), field(seen, address), String.join(", ", managed)));
+                .formatted(snapshot.name(), field(snapshot, address), String.join(", ", managed)));
   }
 
   /**
    * The operator may read only the default Lease of kube-vip. Another kube-vip is known by its
    * port, but so is one that serves only Services, and only the user can tell them apart.
    */
-  private static Verdict noUnknownKubeVip(Snapshot seen, IpAddress address) {
-    Consent consent = Consent.of(seen, Labels.ADOPT);
-    if (seen.former().kubeVip() != null || consent.covers(address.toString())) {
+  private static Verdict noUnknownKubeVip(Snapshot snapshot, IpAddress address) {
+    Consent consent = Consent.of(snapshot, Labels.ADOPT);
+    if (snapshot.former().kubeVip() != null || consent.covers(address.toString())) {
       return new Allow();
     }
-    return seen.nodeFacts().stream()
-        .filter(node -> seen.former().of(address).contains(node.name()))
+    return snapshot.nodeFacts().stream()
+        .filter(node -> snapshot.former().of(address).contains(node.name()))
         .filter(
             node ->
                 node.agent().stream()
@@ -175,8 +176,8 @@ public final class AddressConflicts {
                             + " there at once with %6$s; Mainstay then takes it over. If"
                             + " no kube-vip manages it: %5$s")
                         .formatted(
-                            seen.name(),
-                            field(seen, address),
+                            snapshot.name(),
+                            field(snapshot, address),
                             node.name(),
                             FormerOwners.KUBE_VIP_PORT,
                             consent.command(address.toString()),
@@ -185,22 +186,23 @@ public final class AddressConflicts {
   }
 
   /** A keepalived that waits for another program has no state yet. */
-  private static boolean runsKeepalived(Snapshot seen) {
-    return seen.reports().values().stream()
+  private static boolean runsKeepalived(Snapshot snapshot) {
+    return snapshot.reports().values().stream()
         .flatMap(report -> report.vrrp().stream())
         .anyMatch(vrrp -> Set.of("MASTER", "BACKUP", "FAULT").contains(vrrp.state()));
   }
 
-  private static Verdict leftBehind(Snapshot seen, IpAddress address, String deleted) {
+  private static Verdict leftBehind(Snapshot snapshot, IpAddress address, String deleted) {
     return new Reject(
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
-                .formatted(seen.name(), field(seen, address), deleted)
+                .formatted(snapshot.name(), field(snapshot, address), deleted)
             + " behind. Delete this resource and create it with the name %s, and it takes that over without a break; or remove it: %s"
-                .formatted(deleted, seen.leftovers().removal(List.of(deleted))));
+                .formatted(deleted, snapshot.leftovers().removal(List.of(deleted))));
   }
 
-  private static String field(Snapshot seen, IpAddress address) {
-    return "spec.virtualIPs[%d].address %s".formatted(seen.addresses().indexOf(address), address);
+  private static String field(Snapshot snapshot, IpAddress address) {
+    return "spec.virtualIPs[%d].address %s"
+        .formatted(snapshot.addresses().indexOf(address), address);
   }
 }

@@ -26,8 +26,8 @@ import java.util.Optional;
 final class AddressPolicy {
   private AddressPolicy() {}
 
-  static Verdict belongsToThisResource(Snapshot seen, VirtualAddress vip) {
-    return seen.cluster().older().stream()
+  static Verdict belongsToThisResource(Snapshot snapshot, VirtualAddress vip) {
+    return snapshot.cluster().older().stream()
         .filter(o -> SpecValues.addresses(o.spec()).contains(vip.address()))
         .findFirst()
         .<Verdict>map(
@@ -35,18 +35,18 @@ final class AddressPolicy {
                 new Reject(
                     EndpointReason.ADDRESS_TAKEN,
                     "%s: %s already belongs to ControlPlaneEndpoint %s. Choose another"
-                            .formatted(subject(seen), address(seen, vip), other.name())
+                            .formatted(subject(snapshot), address(snapshot, vip), other.name())
                         + " address, or delete one of the two."))
-        .orElseGet(() -> isServedByNoOther(seen, vip));
+        .orElseGet(() -> isServedByNoOther(snapshot, vip));
   }
 
   /** Another resource serves an address that its spec has lost while that edit is held back. */
-  private static Verdict isServedByNoOther(Snapshot seen, VirtualAddress vip) {
-    return seen.planes().others().entrySet().stream()
-        .filter(other -> !seen.served().contains(vip.address()))
+  private static Verdict isServedByNoOther(Snapshot snapshot, VirtualAddress vip) {
+    return snapshot.planes().others().entrySet().stream()
+        .filter(other -> !snapshot.served().contains(vip.address()))
         .filter(other -> other.getValue().addresses().contains(vip.address()))
         .map(Map.Entry::getKey)
-        .filter(other -> !seen.leftovers().names().contains(other))
+        .filter(other -> !snapshot.leftovers().names().contains(other))
         .findFirst()
         .<Verdict>map(
             other ->
@@ -54,18 +54,19 @@ final class AddressPolicy {
                     EndpointReason.ADDRESS_TAKEN,
                     ("%s: %s is still served by ControlPlaneEndpoint %s. Choose another address, or"
                             + " see in the conditions of %3$s why it has not removed it.")
-                        .formatted(subject(seen), address(seen, vip), other)))
+                        .formatted(subject(snapshot), address(snapshot, vip), other)))
         .orElse(new Allow());
   }
 
-  static Verdict isNoNodesAddress(Snapshot seen, VirtualAddress vip) {
+  static Verdict isNoNodesAddress(Snapshot snapshot, VirtualAddress vip) {
     Optional<String> listing =
-        seen.cluster().nodes().stream()
+        snapshot.cluster().nodes().stream()
             .filter(n -> n.lists(vip.address()))
             .map(Node::name)
             .findFirst();
     boolean taken =
-        listing.isPresent() || (!seen.served().contains(vip.address()) && isOnlyAddress(seen, vip));
+        listing.isPresent()
+            || (!snapshot.served().contains(vip.address()) && isOnlyAddress(snapshot, vip));
     String mistaken =
         listing
             .map(
@@ -78,7 +79,7 @@ final class AddressPolicy {
         ? new Reject(
             EndpointReason.ADDRESS_IS_A_NODES,
             "%s: %s is a node's own address. Choose a free address of the same subnet.%s"
-                .formatted(subject(seen), address(seen, vip), mistaken))
+                .formatted(subject(snapshot), address(snapshot, vip), mistaken))
         : new Allow();
   }
 
@@ -87,9 +88,9 @@ final class AddressPolicy {
    * subnet, somebody added this one by hand, often with the subnet's prefix length, and the node
    * may keep it.
    */
-  private static boolean isOnlyAddress(Snapshot seen, VirtualAddress vip) {
-    List<IpAddress> virtualIps = seen.addresses();
-    return seen.nodeFacts().stream()
+  private static boolean isOnlyAddress(Snapshot snapshot, VirtualAddress vip) {
+    List<IpAddress> virtualIps = snapshot.addresses();
+    return snapshot.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .anyMatch(
             nic ->
@@ -104,23 +105,23 @@ final class AddressPolicy {
                                 .noneMatch(other -> cidr.contains(other))));
   }
 
-  static Verdict isOutsidePodRanges(Snapshot seen, VirtualAddress vip) {
+  static Verdict isOutsidePodRanges(Snapshot snapshot, VirtualAddress vip) {
     List<IpPrefix> ranges =
-        seen.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
-    return outside(seen, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
+        snapshot.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
+    return outside(snapshot, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
   }
 
-  static Verdict isOutsideServiceRanges(Snapshot seen, VirtualAddress vip) {
+  static Verdict isOutsideServiceRanges(Snapshot snapshot, VirtualAddress vip) {
     return outside(
-        seen,
+        snapshot,
         vip,
-        seen.cluster().serviceRanges(),
+        snapshot.cluster().serviceRanges(),
         "service range",
         EndpointReason.ADDRESS_IN_SERVICE_RANGE);
   }
 
   private static Verdict outside(
-      Snapshot seen,
+      Snapshot snapshot,
       VirtualAddress vip,
       Collection<IpPrefix> ranges,
       String what,
@@ -133,7 +134,7 @@ final class AddressPolicy {
                 new Reject(
                     reason,
                     "%s: %s lies in the %s %s. Choose a free address of the nodes' subnet."
-                        .formatted(subject(seen), address(seen, vip), what, range)))
+                        .formatted(subject(snapshot), address(snapshot, vip), what, range)))
         .orElse(new Allow());
   }
 }

@@ -17,13 +17,13 @@ import java.util.TreeSet;
 final class ClusterAddresses {
   private ClusterAddresses() {}
 
-  static Verdict stay(Snapshot seen) {
-    Consent consent = Consent.of(seen, Labels.GIVE_UP);
-    for (IpAddress address : new TreeSet<>(seen.planes().given())) {
-      if (seen.addresses().contains(address) || consent.covers(address.toString())) {
+  static Verdict stay(Snapshot snapshot) {
+    Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
+    for (IpAddress address : new TreeSet<>(snapshot.planes().given())) {
+      if (snapshot.addresses().contains(address) || consent.covers(address.toString())) {
         continue;
       }
-      Optional<String> use = use(seen, address);
+      Optional<String> use = use(snapshot, address);
       if (use.isPresent()) {
         return new Verdict.Reject(
             EndpointReason.CLUSTER_NEEDS_ADDRESS,
@@ -31,7 +31,7 @@ final class ClusterAddresses {
                     + " back until the cluster uses another: docs/existing-cluster.md. To remove it"
                     + " on purpose, and cut its clients off: %s")
                 .formatted(
-                    EndpointPolicy.subject(seen),
+                    EndpointPolicy.subject(snapshot),
                     address,
                     use.get(),
                     consent.command(address.toString())));
@@ -41,11 +41,17 @@ final class ClusterAddresses {
   }
 
   /** Who names the address. A name that does not resolve counts only while the address works. */
-  private static Optional<String> use(Snapshot seen, IpAddress address) {
-    Map<String, Set<IpAddress>> resolved = seen.surroundings().resolved();
+  private static Optional<String> use(Snapshot snapshot, IpAddress address) {
+    Map<String, Set<IpAddress>> resolved = snapshot.findings().resolved();
     Map<String, String> servers = new LinkedHashMap<>();
-    seen.cluster().servers().forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
-    seen.view().kubeletServers().forEach((node, url) -> servers.put("the kubelet of " + node, url));
+    snapshot
+        .cluster()
+        .servers()
+        .forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
+    snapshot
+        .view()
+        .kubeletServers()
+        .forEach((node, url) -> servers.put("the kubelet of " + node, url));
     return servers.entrySet().stream()
         .filter(user -> ClusterUse.addresses(user.getValue(), resolved).contains(address))
         .map(user -> user.getKey() + " names it")
@@ -53,7 +59,7 @@ final class ClusterAddresses {
         .or(
             () ->
                 servers.entrySet().stream()
-                    .filter(user -> seen.planes().serving().contains(address))
+                    .filter(user -> snapshot.planes().serving().contains(address))
                     .filter(user -> !resolved.keySet().containsAll(names(user.getValue())))
                     .map(
                         user ->

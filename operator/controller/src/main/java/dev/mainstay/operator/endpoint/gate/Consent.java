@@ -15,11 +15,11 @@ record Consent(String endpoint, String annotation, List<String> values) {
   private static final int MOST = 16;
 
   /** Keeps only words that are safe in the shell, because {@link #command} repeats them. */
-  static Consent of(Snapshot seen, String annotation) {
+  static Consent of(Snapshot snapshot, String annotation) {
     return new Consent(
-        seen.name(),
+        snapshot.name(),
         annotation,
-        Stream.ofNullable(Labels.annotation(seen.endpoint(), annotation))
+        Stream.ofNullable(Labels.annotation(snapshot.endpoint(), annotation))
             .flatMap(text -> Stream.of(text.split("[,\\s]+", -1)))
             .map(
                 word ->

@@ -30,66 +30,66 @@ public final class EditPolicy {
   private EditPolicy() {}
 
   /** Reject if the spec differs from what is served in a way that clients would notice. */
-  public static Verdict mayApply(Snapshot seen) {
-    if (seen.planes().serving().isEmpty()) {
-      return ClusterAddresses.stay(seen);
+  public static Verdict mayApply(Snapshot snapshot) {
+    if (snapshot.planes().serving().isEmpty()) {
+      return ClusterAddresses.stay(snapshot);
     }
     return Verdict.strictest(
         Stream.of(
-                Stream.of(ClusterAddresses.stay(seen)),
-                routing(seen).stream(),
-                routerId(seen).stream(),
-                nodes(seen).stream(),
-                port(seen).stream(),
-                seen.virtualIps().stream().flatMap(vip -> nic(seen, vip).stream()))
+                Stream.of(ClusterAddresses.stay(snapshot)),
+                routing(snapshot).stream(),
+                routerId(snapshot).stream(),
+                nodes(snapshot).stream(),
+                port(snapshot).stream(),
+                snapshot.virtualIps().stream().flatMap(vip -> nic(snapshot, vip).stream()))
             .flatMap(verdicts -> verdicts)
             .toList());
   }
 
   /** With BGP the addresses are on other networks, so the nodes cannot change from or to it. */
-  private static Optional<Verdict> routing(Snapshot seen) {
-    boolean routed = seen.spec().routed();
-    return seen.planes().serving().stream()
-        .flatMap(address -> seats(seen, address).values().stream())
+  private static Optional<Verdict> routing(Snapshot snapshot) {
+    boolean routed = snapshot.spec().routed();
+    return snapshot.planes().serving().stream()
+        .flatMap(address -> seats(snapshot, address).values().stream())
         .filter(seat -> seat.iface().equals(SpecValues.LOOPBACK) != routed)
         .findFirst()
         .map(
             seat ->
                 held(
-                    seen,
+                    snapshot,
                     "spec.provider and spec.kubeVip.bgp ask for %s, but the data plane serves %s %s"
                         .formatted(
                             routed ? "BGP" : "no BGP",
-                            served(seen),
+                            served(snapshot),
                             routed ? "without it" : "with it"),
                     SECOND_RESOURCE));
   }
 
-  private static Optional<Verdict> routerId(Snapshot seen) {
-    int wanted = seen.spec().haproxyKeepalived().virtualRouterId();
-    return own(seen)
+  private static Optional<Verdict> routerId(Snapshot snapshot) {
+    int wanted = snapshot.spec().haproxyKeepalived().virtualRouterId();
+    return own(snapshot)
         .firstRouterId()
         .filter(id -> id != wanted)
         .map(
             id ->
                 held(
-                    seen,
+                    snapshot,
                     ("spec.haproxyKeepalived.virtualRouterId is %d, but %s is served with %d, and"
                             + " nodes with different ids would all take the address")
-                        .formatted(wanted, served(seen), id),
+                        .formatted(wanted, served(snapshot), id),
                     SECOND_RESOURCE));
   }
 
   /** A control-plane node that joins does no harm. Labels make nodes leave one at a time. */
-  private static Optional<Verdict> nodes(Snapshot seen) {
-    Map<String, String> wanted = seen.spec().nodeLabels();
-    Map<String, String> before = own(seen).nodeLabels().orElse(wanted);
+  private static Optional<Verdict> nodes(Snapshot snapshot) {
+    Map<String, String> wanted = snapshot.spec().nodeLabels();
+    Map<String, String> before = own(snapshot).nodeLabels().orElse(wanted);
     String affected =
-        seen.cluster().nodes().stream()
+        snapshot.cluster().nodes().stream()
             .filter(node -> node.matches(before) != node.matches(wanted))
             .filter(
                 node ->
-                    seen.allocation().seats(node.name())
+                    snapshot.allocation().seats(node.name())
                         ? node.matches(before)
                         : node.matches(wanted) && !node.matches(Map.of()))
             .map(Node::name)
@@ -100,38 +100,38 @@ public final class EditPolicy {
         ? Optional.empty()
         : Optional.of(
             held(
-                seen,
+                snapshot,
                 "spec.nodeSelector is %s, but %s is served with %s, so Node %s would leave or join"
                     .formatted(
                         Node.selectorText(wanted),
-                        served(seen),
+                        served(snapshot),
                         Node.selectorText(before),
                         affected),
                 "label the nodes so that both selectors match the same ones."));
   }
 
-  private static Optional<Verdict> port(Snapshot seen) {
-    int wanted = seen.spec().port();
-    return own(seen).ports().stream()
-        .filter(port -> own(seen).hasOtherPortThan(wanted))
+  private static Optional<Verdict> port(Snapshot snapshot) {
+    int wanted = snapshot.spec().port();
+    return own(snapshot).ports().stream()
+        .filter(port -> own(snapshot).hasOtherPortThan(wanted))
         .sorted()
         .findFirst()
         .flatMap(
             port ->
                 unlessGivenUp(
-                    seen,
+                    snapshot,
                     "port=" + port,
                     "spec.port is %d, but %s is served on port %d, which its clients would lose"
-                        .formatted(wanted, served(seen), port)));
+                        .formatted(wanted, served(snapshot), port)));
   }
 
-  private static Optional<Verdict> nic(Snapshot seen, VirtualAddress vip) {
-    if (seen.spec().routed() || !seen.planes().serving().contains(vip.address())) {
+  private static Optional<Verdict> nic(Snapshot snapshot, VirtualAddress vip) {
+    if (snapshot.spec().routed() || !snapshot.planes().serving().contains(vip.address())) {
       return Optional.empty();
     }
-    Map<String, Seat> seats = seats(seen, vip.address());
+    Map<String, Seat> seats = seats(snapshot, vip.address());
     List<NodeFacts> nodes =
-        seen.nodeFacts().stream()
+        snapshot.nodeFacts().stream()
             .filter(node -> node.agent().isPresent() && seats.containsKey(node.name()))
             .toList();
     List<String> left =
@@ -147,11 +147,11 @@ public final class EditPolicy {
       return Optional.empty();
     }
     return unlessGivenUp(
-        seen,
+        snapshot,
         "interface=" + left.getFirst(),
         "%s is %s, but %s is served on %s, and would be away while it moves"
             .formatted(
-                EndpointPolicy.field(seen, vip, "interface"),
+                EndpointPolicy.field(snapshot, vip, "interface"),
                 vip.iface() == null ? "not set" : SpecPolicy.quoted(vip.iface()),
                 vip.address(),
                 left.getFirst()));
@@ -169,30 +169,30 @@ public final class EditPolicy {
         && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
   }
 
-  private static Map<String, Seat> seats(Snapshot seen, IpAddress address) {
-    var instance = seen.allocation().instances().get(address);
+  private static Map<String, Seat> seats(Snapshot snapshot, IpAddress address) {
+    var instance = snapshot.allocation().instances().get(address);
     return instance == null ? Map.of() : instance.seats();
   }
 
-  private static Optional<Verdict> unlessGivenUp(Snapshot seen, String value, String cause) {
-    Consent consent = Consent.of(seen, Labels.GIVE_UP);
+  private static Optional<Verdict> unlessGivenUp(Snapshot snapshot, String value, String cause) {
+    Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
     return consent.covers(value)
         ? Optional.empty()
-        : Optional.of(held(seen, cause, consent.command(value)));
+        : Optional.of(held(snapshot, cause, consent.command(value)));
   }
 
-  private static Verdict held(Snapshot seen, String cause, String onPurpose) {
+  private static Verdict held(Snapshot snapshot, String cause, String onPurpose) {
     return new Verdict.Reject(
         EndpointReason.CHANGE_WOULD_INTERRUPT,
         "%s: %s. What runs goes on. Set the field back. To change it on purpose: %s"
-            .formatted(EndpointPolicy.subject(seen), cause, onPurpose));
+            .formatted(EndpointPolicy.subject(snapshot), cause, onPurpose));
   }
 
-  private static RunningConfig own(Snapshot seen) {
-    return seen.planes().own();
+  private static RunningConfig own(Snapshot snapshot) {
+    return snapshot.planes().own();
   }
 
-  private static String served(Snapshot seen) {
-    return IpAddress.join(", ", new TreeSet<>(seen.planes().serving()));
+  private static String served(Snapshot snapshot) {
+    return IpAddress.join(", ", new TreeSet<>(snapshot.planes().serving()));
   }
 }

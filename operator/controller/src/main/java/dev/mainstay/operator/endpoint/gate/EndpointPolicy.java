@@ -28,33 +28,33 @@ public final class EndpointPolicy {
    * Returns the strictest verdict of all checks. Among equally strict verdicts, the first one
    * counts.
    */
-  public static Verdict mayServe(Snapshot seen) {
+  public static Verdict mayServe(Snapshot snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
-    verdicts.addAll(SpecPolicy.verdicts(seen));
-    verdicts.add(NodePolicy.nodesAreComplete(seen));
-    verdicts.add(NodePolicy.nodesAreSelected(seen));
-    verdicts.add(NodePolicy.someNodeHasIpv4IfNeeded(seen));
-    verdicts.add(PortPolicy.isOurs(seen));
-    for (VirtualAddress vip : seen.virtualIps()) {
-      verdicts.add(AddressPolicy.belongsToThisResource(seen, vip));
-      verdicts.add(AddressPolicy.isNoNodesAddress(seen, vip));
-      verdicts.add(AddressPolicy.isOutsidePodRanges(seen, vip));
-      verdicts.add(AddressPolicy.isOutsideServiceRanges(seen, vip));
-      verdicts.add(interfacesExist(seen, vip));
-      verdicts.add(preferredNodeIsSelected(seen, vip));
+    verdicts.addAll(SpecPolicy.verdicts(snapshot));
+    verdicts.add(NodePolicy.nodesAreComplete(snapshot));
+    verdicts.add(NodePolicy.nodesAreSelected(snapshot));
+    verdicts.add(NodePolicy.someNodeHasIpv4IfNeeded(snapshot));
+    verdicts.add(PortPolicy.isOurs(snapshot));
+    for (VirtualAddress vip : snapshot.virtualIps()) {
+      verdicts.add(AddressPolicy.belongsToThisResource(snapshot, vip));
+      verdicts.add(AddressPolicy.isNoNodesAddress(snapshot, vip));
+      verdicts.add(AddressPolicy.isOutsidePodRanges(snapshot, vip));
+      verdicts.add(AddressPolicy.isOutsideServiceRanges(snapshot, vip));
+      verdicts.add(interfacesExist(snapshot, vip));
+      verdicts.add(preferredNodeIsSelected(snapshot, vip));
     }
-    verdicts.add(PortPolicy.isFree(seen));
-    verdicts.add(NodePolicy.someAgentReports(seen));
+    verdicts.add(PortPolicy.isFree(snapshot));
+    verdicts.add(NodePolicy.someAgentReports(snapshot));
     return Verdict.strictest(verdicts);
   }
 
-  static Verdict interfacesExist(Snapshot seen, VirtualAddress vip) {
-    Set<String> seated = seated(seen, vip);
+  static Verdict interfacesExist(Snapshot snapshot, VirtualAddress vip) {
+    Set<String> seated = seated(snapshot, vip);
     List<NodeFacts> reporting =
-        seen.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
+        snapshot.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
     List<NodeFacts> unplaced =
         reporting.stream()
-            .filter(node -> SpecValues.placement(seen.spec(), node, vip).isEmpty())
+            .filter(node -> SpecValues.placement(snapshot.spec(), node, vip).isEmpty())
             .toList();
     // A network that is down on all nodes must not keep a new node from the other networks.
     if (!seated.isEmpty() && unplaced.equals(reporting)) {
@@ -64,14 +64,14 @@ public final class EndpointPolicy {
     return unplaced.stream()
         .filter(node -> !seated.contains(node.name()))
         .findFirst()
-        .map(node -> noPlace(seen, vip, node))
+        .map(node -> noPlace(snapshot, vip, node))
         .orElse(new Allow());
   }
 
   /** Nodes that were given the address, on the interface that the spec names now. */
-  private static Set<String> seated(Snapshot seen, VirtualAddress vip) {
-    Allocation.Instance instance = seen.allocation().instances().get(vip.address());
-    if (instance == null || !seen.served().contains(vip.address())) {
+  private static Set<String> seated(Snapshot snapshot, VirtualAddress vip) {
+    Allocation.Instance instance = snapshot.allocation().instances().get(vip.address());
+    if (instance == null || !snapshot.served().contains(vip.address())) {
       return Set.of();
     }
     return instance.seats().entrySet().stream()
@@ -80,8 +80,8 @@ public final class EndpointPolicy {
         .collect(Collectors.toSet());
   }
 
-  private static Verdict noPlace(Snapshot seen, VirtualAddress vip, NodeFacts node) {
-    Optional<String> ipv6 = Ipv6Causes.noPlace(seen, vip, node);
+  private static Verdict noPlace(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
+    Optional<String> ipv6 = Ipv6Causes.noPlace(snapshot, vip, node);
     if (ipv6.isPresent()) {
       return new Reject(EndpointReason.NO_INTERFACE_FOR_ADDRESS, ipv6.get());
     }
@@ -90,17 +90,17 @@ public final class EndpointPolicy {
       return new Reject(
           EndpointReason.NO_INTERFACE_FOR_ADDRESS,
           "%s: interface %s of node %s has no IPv4 address of the node, so the nodes cannot agree there"
-                  .formatted(subject(seen), nic.get().name(), node.name())
+                  .formatted(subject(snapshot), nic.get().name(), node.name())
               + " who has %s. Give it one, or name another interface in %s."
-                  .formatted(address(seen, vip), field(seen, vip, "interface")));
+                  .formatted(address(snapshot, vip), field(snapshot, vip, "interface")));
     }
     if (vip.iface() != null) {
       return new Reject(
           EndpointReason.INTERFACE_MISSING,
           "%s: %s %s, of virtual IP %s, does not exist on node %s (it has %s). Correct it, or leave"
                   .formatted(
-                      subject(seen),
-                      field(seen, vip, "interface"),
+                      subject(snapshot),
+                      field(snapshot, vip, "interface"),
                       vip.iface(),
                       vip.address(),
                       node.name(),
@@ -113,51 +113,51 @@ public final class EndpointPolicy {
           EndpointReason.NO_INTERFACE_FOR_ADDRESS,
           "%s: the subnet of %s is on interface %s of node %s, whose name is not of the"
                   .formatted(
-                      subject(seen),
-                      address(seen, vip),
+                      subject(snapshot),
+                      address(snapshot, vip),
                       SpecPolicy.quoted(unusable.get().name()),
                       node.name())
               + " form %s. Correct the name there, or name another in %s."
-                  .formatted(NodeFacts.Nic.NAME.pattern(), field(seen, vip, "interface")));
+                  .formatted(NodeFacts.Nic.NAME.pattern(), field(snapshot, vip, "interface")));
     }
     return new Reject(
         EndpointReason.NO_INTERFACE_FOR_ADDRESS,
         "%s: no interface of node %s has a subnet that holds %s. Choose an address of the nodes'"
-                .formatted(subject(seen), node.name(), address(seen, vip))
-            + " subnet, or name %s.".formatted(field(seen, vip, "interface")));
+                .formatted(subject(snapshot), node.name(), address(snapshot, vip))
+            + " subnet, or name %s.".formatted(field(snapshot, vip, "interface")));
   }
 
   /** Checked only before the address is served, because later the node may be away for a while. */
-  static Verdict preferredNodeIsSelected(Snapshot seen, VirtualAddress vip) {
+  static Verdict preferredNodeIsSelected(Snapshot snapshot, VirtualAddress vip) {
     String preferred = vip.preferredNode();
     return preferred == null
-            || seen.served().contains(vip.address())
-            || seen.nodeFacts().stream().anyMatch(node -> node.name().equals(preferred))
+            || snapshot.served().contains(vip.address())
+            || snapshot.nodeFacts().stream().anyMatch(node -> node.name().equals(preferred))
         ? new Allow()
         : new Reject(
             EndpointReason.PREFERRED_NODE_MISSING,
             "%s: %s %s is none of the nodes that spec.nodeSelector selects"
-                    .formatted(subject(seen), field(seen, vip, "preferredNode"), preferred)
+                    .formatted(subject(snapshot), field(snapshot, vip, "preferredNode"), preferred)
                 + " (%s). Correct it, or leave it out."
                     .formatted(
                         String.join(
-                            ", ", seen.nodeFacts().stream().map(NodeFacts::name).toList())));
+                            ", ", snapshot.nodeFacts().stream().map(NodeFacts::name).toList())));
   }
 
   private static String nics(NodeFacts node) {
     return String.join(", ", node.interfaces().map(NodeFacts.Nic::name).toList());
   }
 
-  static String subject(Snapshot seen) {
-    return "ControlPlaneEndpoint " + seen.name();
+  static String subject(Snapshot snapshot) {
+    return "ControlPlaneEndpoint " + snapshot.name();
   }
 
-  static String field(Snapshot seen, VirtualAddress vip, String name) {
+  static String field(Snapshot snapshot, VirtualAddress vip, String name) {
     return "spec.virtualIPs[%d].%s".formatted(vip.index(), name);
   }
 
   /** Describes the address by its field and value. */
-  static String address(Snapshot seen, VirtualAddress vip) {
-    return field(seen, vip, "address") + " " + vip.address();
+  static String address(Snapshot snapshot, VirtualAddress vip) {
+    return field(snapshot, vip, "address") + " " + vip.address();
   }
 }

@@ -24,24 +24,24 @@ final class Ipv6Causes {
   private Ipv6Causes() {}
 
   /** The message; empty for IPv4, and for causes that both families have. */
-  static Optional<String> noPlace(Snapshot seen, VirtualAddress vip, NodeFacts node) {
+  static Optional<String> noPlace(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
     if (vip.address().family() == Family.IPV4) {
       return Optional.empty();
     }
     return Placement.interfaceFor(node, vip)
-        .map(nic -> noSource(seen, node, nic))
-        .or(() -> vip.iface() == null ? noSubnet(seen, vip, node) : Optional.empty())
+        .map(nic -> noSource(snapshot, node, nic))
+        .or(() -> vip.iface() == null ? noSubnet(snapshot, vip, node) : Optional.empty())
         .map(
             cause ->
                 "%s: %s is an IPv6 address, but %s"
-                    .formatted(subject(seen), address(seen, vip), cause));
+                    .formatted(subject(snapshot), address(snapshot, vip), cause));
   }
 
-  private static String noSource(Snapshot seen, NodeFacts node, Nic nic) {
+  private static String noSource(Snapshot snapshot, NodeFacts node, Nic nic) {
     List<IpAddress> own =
         nic.ipv6().stream()
             .map(IpPrefix::address)
-            .filter(address -> !seen.addresses().contains(address))
+            .filter(address -> !snapshot.addresses().contains(address))
             .toList();
     String has =
         own.isEmpty()
@@ -52,7 +52,7 @@ final class Ipv6Causes {
         .formatted(nic.name(), node.name(), has);
   }
 
-  private static Optional<String> noSubnet(Snapshot seen, VirtualAddress vip, NodeFacts node) {
+  private static Optional<String> noSubnet(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
     if (node.interfaces().allMatch(nic -> nic.ipv6().isEmpty())) {
       return Optional.of(
           "node %s has %s. Give each node an address of that subnet, or remove the entry."
@@ -74,6 +74,8 @@ final class Ipv6Causes {
             nic ->
                 "node %s has its address as a /128 without a subnet, as DHCPv6 gives it. Set %s to %s."
                     .formatted(
-                        node.name(), field(seen, vip, "interface"), SpecPolicy.quoted(nic.name())));
+                        node.name(),
+                        field(snapshot, vip, "interface"),
+                        SpecPolicy.quoted(nic.name())));
   }
 }

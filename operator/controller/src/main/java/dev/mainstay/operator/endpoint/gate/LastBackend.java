@@ -22,18 +22,18 @@ public final class LastBackend {
   private LastBackend() {}
 
   /** Checks whether the API servers that are not in the plan may be removed. */
-  public static Verdict mayLeave(Snapshot seen, EndpointPlan plan) {
+  public static Verdict mayLeave(Snapshot snapshot, EndpointPlan plan) {
     List<String> staying = plan.backends().stream().map(Backend::name).toList();
     Set<String> leaving = new TreeSet<>();
-    inForce(seen)
+    inForce(snapshot)
         .flatMap(text -> SERVER.matcher(text).results())
         .forEach(server -> leaving.add(server.group(1)));
     leaving.removeAll(staying);
     // An older agent does not name the API servers that are down, so only named ones count. If no
     // API server answers, the change cannot make it worse and may repair it.
     if (leaving.isEmpty()
-        || seen.backendsUp() == 0
-        || !Set.copyOf(seen.backendsDown()).containsAll(staying)) {
+        || snapshot.backendsUp() == 0
+        || !Set.copyOf(snapshot.backendsDown()).containsAll(staying)) {
       return new Verdict.Allow();
     }
     return new Verdict.Hold(
@@ -53,11 +53,11 @@ public final class LastBackend {
    * HAProxy configurations that a pod may be running. This excludes configurations that only a
    * template names.
    */
-  private static Stream<String> inForce(Snapshot seen) {
-    return seen.pods().stream()
+  private static Stream<String> inForce(Snapshot snapshot) {
+    return snapshot.pods().stream()
         .flatMap(pod -> pod.getSpec().getVolumes().stream())
         .filter(volume -> volume.getConfigMap() != null)
-        .map(volume -> seen.configMaps().get(volume.getConfigMap().getName()))
+        .map(volume -> snapshot.configMaps().get(volume.getConfigMap().getName()))
         .filter(config -> config != null && config.getData() != null)
         .distinct()
         .flatMap(config -> config.getData().values().stream());

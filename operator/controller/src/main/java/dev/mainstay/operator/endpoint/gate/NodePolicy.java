@@ -17,18 +17,18 @@ import java.util.TreeSet;
 final class NodePolicy {
   private NodePolicy() {}
 
-  static Verdict nodesAreComplete(Snapshot seen) {
-    Set<String> missing = missing(seen);
+  static Verdict nodesAreComplete(Snapshot snapshot) {
+    Set<String> missing = missing(snapshot);
     List<String> nowhere =
-        seen.nodeFacts().stream().map(NodeFacts::name).filter(missing::contains).toList();
+        snapshot.nodeFacts().stream().map(NodeFacts::name).filter(missing::contains).toList();
     if (!nowhere.isEmpty()) {
       return new Hold(
           EndpointReason.NODE_LIST_SHRANK,
           "%s: Node %s names no %saddress of type InternalIP any more; nothing is changed until it"
                   .formatted(
-                      EndpointPolicy.subject(seen),
+                      EndpointPolicy.subject(snapshot),
                       String.join(", ", nowhere),
-                      seen.hasIpv6() ? "" : "IPv4 ")
+                      snapshot.hasIpv6() ? "" : "IPv4 ")
               + " does. Look at its kubelet and at the cloud controller, or delete the Node.");
     }
     return missing.isEmpty()
@@ -36,7 +36,7 @@ final class NodePolicy {
         : new Hold(
             EndpointReason.NODE_LIST_SHRANK,
             "%s: the node list lacks %s, but the API server did not confirm that they are gone;"
-                    .formatted(EndpointPolicy.subject(seen), String.join(", ", missing))
+                    .formatted(EndpointPolicy.subject(snapshot), String.join(", ", missing))
                 + " nothing is changed until it does.");
   }
 
@@ -44,52 +44,57 @@ final class NodePolicy {
    * Nodes that may only seem to have left: the API server did not confirm that they are gone, or
    * they have a place in VRRP and their Node names no address.
    */
-  private static Set<String> missing(Snapshot seen) {
-    Set<String> missing = new TreeSet<>(seen.shrink().unconfirmed());
-    seen.nodeFacts().stream()
-        .filter(node -> node.address() == null && seen.allocation().seats(node.name()))
+  private static Set<String> missing(Snapshot snapshot) {
+    Set<String> missing = new TreeSet<>(snapshot.shrink().unconfirmed());
+    snapshot.nodeFacts().stream()
+        .filter(node -> node.address() == null && snapshot.allocation().seats(node.name()))
         .forEach(node -> missing.add(node.name()));
     return missing;
   }
 
-  static Verdict nodesAreSelected(Snapshot seen) {
-    return seen.nodeFacts().isEmpty()
+  static Verdict nodesAreSelected(Snapshot snapshot) {
+    return snapshot.nodeFacts().isEmpty()
         ? new Reject(
             EndpointReason.NO_NODES,
             "%s: spec.nodeSelector %s matches no node. Label the control-plane nodes, or correct the"
                     .formatted(
-                        EndpointPolicy.subject(seen), Node.selectorText(seen.spec().nodeLabels()))
+                        EndpointPolicy.subject(snapshot),
+                        Node.selectorText(snapshot.spec().nodeLabels()))
                 + " selector.")
         : new Allow();
   }
 
   /** Such nodes take no part, so no agent would ever report. */
-  static Verdict someNodeHasIpv4IfNeeded(Snapshot seen) {
+  static Verdict someNodeHasIpv4IfNeeded(Snapshot snapshot) {
     List<Node> selected =
-        seen.cluster().nodes().stream().filter(n -> seen.nodes().containsKey(n.name())).toList();
+        snapshot.cluster().nodes().stream()
+            .filter(n -> snapshot.nodes().containsKey(n.name()))
+            .toList();
     boolean onlyIpv6 =
         selected.stream().noneMatch(node -> node.internalIp(Family.IPV4).isPresent())
             && selected.stream().anyMatch(node -> node.internalIp(Family.IPV6).isPresent());
     return onlyIpv6
-            && !seen.hasIpv6()
-            && seen.nodes().keySet().stream().noneMatch(seen.allocation()::seats)
+            && !snapshot.hasIpv6()
+            && snapshot.nodes().keySet().stream().noneMatch(snapshot.allocation()::seats)
         ? new Reject(
             EndpointReason.NO_INTERFACE_FOR_ADDRESS,
             ("%s: spec.virtualIPs has only IPv4 addresses, but the InternalIPs of nodes %s are IPv6."
                     + " Choose an IPv6 address of their subnet, or add an IPv4 address to each kubelet's"
                     + " --node-ip.")
-                .formatted(EndpointPolicy.subject(seen), String.join(", ", seen.nodes().keySet())))
+                .formatted(
+                    EndpointPolicy.subject(snapshot), String.join(", ", snapshot.nodes().keySet())))
         : new Allow();
   }
 
-  static Verdict someAgentReports(Snapshot seen) {
-    return seen.nodeFacts().stream().anyMatch(node -> node.agent().isPresent())
+  static Verdict someAgentReports(Snapshot snapshot) {
+    return snapshot.nodeFacts().stream().anyMatch(node -> node.agent().isPresent())
         ? new Allow()
         : new Hold(
             EndpointReason.WAITING_FOR_AGENTS,
             "%s: no agent of nodes %s has reported yet."
                 .formatted(
-                    EndpointPolicy.subject(seen),
-                    String.join(", ", seen.nodeFacts().stream().map(NodeFacts::name).toList())));
+                    EndpointPolicy.subject(snapshot),
+                    String.join(
+                        ", ", snapshot.nodeFacts().stream().map(NodeFacts::name).toList())));
   }
 }

@@ -23,69 +23,73 @@ public final class PortPolicy {
   private PortPolicy() {}
 
   /** Load balancers that run keep their port. Otherwise the older resource gets it. */
-  static Verdict isOurs(Snapshot seen) {
-    int port = seen.spec().port();
-    if (!needsPort(seen) || seen.planes().own().ports().contains(port)) {
+  static Verdict isOurs(Snapshot snapshot) {
+    int port = snapshot.spec().port();
+    if (!needsPort(snapshot) || snapshot.planes().own().ports().contains(port)) {
       return new Allow();
     }
     return Stream.concat(
-            seen.planes().others().entrySet().stream()
+            snapshot.planes().others().entrySet().stream()
                 .filter(other -> other.getValue().ports().contains(port))
                 // A resource that wants its address, too, is told how to take it over.
                 .filter(
                     other ->
-                        seen.addresses().stream().noneMatch(a -> leftBy(seen, a, other.getKey())))
+                        snapshot.addresses().stream()
+                            .noneMatch(a -> leftBy(snapshot, a, other.getKey())))
                 .map(Map.Entry::getKey),
-            seen.cluster().older().stream()
+            snapshot.cluster().older().stream()
                 .filter(other -> other.spec().port() == port)
                 .map(Snapshot.Other::name))
         .findFirst()
-        .map(other -> taken(seen, other))
+        .map(other -> taken(snapshot, other))
         .orElse(new Allow());
   }
 
-  private static boolean leftBy(Snapshot seen, IpAddress address, String deleted) {
-    return seen.leftovers().owner(address).filter(deleted::equals).isPresent();
+  private static boolean leftBy(Snapshot snapshot, IpAddress address, String deleted) {
+    return snapshot.leftovers().owner(address).filter(deleted::equals).isPresent();
   }
 
-  private static Verdict taken(Snapshot seen, String other) {
+  private static Verdict taken(Snapshot snapshot, String other) {
     return new Reject(
         EndpointReason.PORT_TAKEN,
         ("%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would share it"
                 + " silently. Choose another port, or %s")
             .formatted(
-                EndpointPolicy.subject(seen),
-                seen.spec().port(),
+                EndpointPolicy.subject(snapshot),
+                snapshot.spec().port(),
                 other,
-                seen.leftovers().names().contains(other)
+                snapshot.leftovers().names().contains(other)
                     ? "remove what that deleted resource left behind: "
-                        + seen.leftovers().removal(List.of(other))
+                        + snapshot.leftovers().removal(List.of(other))
                     : "add the address to %s.".formatted(other)));
   }
 
-  static Verdict isFree(Snapshot seen) {
+  static Verdict isFree(Snapshot snapshot) {
     Set<String> balanced =
-        seen.planes().own().hasOtherPortThan(seen.spec().port()) ? Set.of() : balancedNodes(seen);
-    for (NodeFacts node : seen.nodeFacts()) {
+        snapshot.planes().own().hasOtherPortThan(snapshot.spec().port())
+            ? Set.of()
+            : balancedNodes(snapshot);
+    for (NodeFacts node : snapshot.nodeFacts()) {
       Optional<NodeFacts.AgentFacts> agent = node.agent();
       if (agent.isPresent()
-          && needsPort(seen)
+          && needsPort(snapshot)
           && !balanced.contains(node.name())
-          && agent.get().listening().contains(seen.spec().port())) {
+          && agent.get().listening().contains(snapshot.spec().port())) {
         return new Reject(
             EndpointReason.PORT_IN_USE,
             "%s: spec.port %d is in use by another program on node %s. Choose another port, for"
-                    .formatted(EndpointPolicy.subject(seen), seen.spec().port(), node.name())
-                + " example %d, or stop that program.".formatted(freePort(seen)));
+                    .formatted(
+                        EndpointPolicy.subject(snapshot), snapshot.spec().port(), node.name())
+                + " example %d, or stop that program.".formatted(freePort(snapshot)));
       }
     }
     return new Allow();
   }
 
   /** The first port from 8443 on that no node listens on. */
-  private static int freePort(Snapshot seen) {
+  private static int freePort(Snapshot snapshot) {
     Set<Integer> used =
-        seen.nodeFacts().stream()
+        snapshot.nodeFacts().stream()
             .flatMap(node -> node.agent().stream())
             .flatMap(agent -> agent.listening().stream())
             .collect(Collectors.toSet());
@@ -99,18 +103,18 @@ public final class PortPolicy {
    * Whether the load balancers' other ports are free on nodes where none of them runs yet. The
    * endpoint keeps its ports, so the other program has to change its port.
    */
-  public static Verdict slotIsFree(Snapshot seen) {
-    var slot = new PortSlot(seen.allocation().slot());
-    Set<String> balanced = balancedNodes(seen);
-    for (NodeFacts node : seen.nodeFacts()) {
-      for (int port : seen.clientPort().slotPorts(slot)) {
+  public static Verdict slotIsFree(Snapshot snapshot) {
+    var slot = new PortSlot(snapshot.allocation().slot());
+    Set<String> balanced = balancedNodes(snapshot);
+    for (NodeFacts node : snapshot.nodeFacts()) {
+      for (int port : snapshot.clientPort().slotPorts(slot)) {
         if (!balanced.contains(node.name())
             && node.agent().isPresent()
             && node.agent().get().listening().contains(port)) {
           return new Reject(
               EndpointReason.PORT_IN_USE,
               "%s: port %d is in use by another program on node %s, but the load balancers need it. Stop"
-                      .formatted(EndpointPolicy.subject(seen), port, node.name())
+                      .formatted(EndpointPolicy.subject(snapshot), port, node.name())
                   + " that program there, or let it use a port outside %d to %d."
                       .formatted(PortSlot.LOWEST_PORT, PortSlot.HIGHEST_PORT));
         }
@@ -122,13 +126,13 @@ public final class PortPolicy {
   /**
    * Whether the load balancers need the clients' port, which only one program on each node can use.
    */
-  private static boolean needsPort(Snapshot seen) {
-    return seen.clientPort().redirectedPort().isEmpty();
+  private static boolean needsPort(Snapshot snapshot) {
+    return snapshot.clientPort().redirectedPort().isEmpty();
   }
 
   /** Nodes on which a load balancer of this endpoint has its ports already. */
-  private static Set<String> balancedNodes(Snapshot seen) {
-    return seen.pods().stream()
+  private static Set<String> balancedNodes(Snapshot snapshot) {
+    return snapshot.pods().stream()
         .filter(pod -> Component.of(pod).filter(Component::balances).isPresent())
         .map(pod -> pod.getSpec().getNodeName())
         .filter(Objects::nonNull)

@@ -37,20 +37,20 @@ final class SpecPolicy {
 
   private SpecPolicy() {}
 
-  static List<Verdict> verdicts(Snapshot seen) {
+  static List<Verdict> verdicts(Snapshot snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
-    verdicts.addAll(textsAreInTheirGrammar(seen));
-    verdicts.add(nodesAreFewEnough(seen));
-    verdicts.add(nodesDiffer(seen));
-    for (VirtualAddress vip : seen.virtualIps()) {
-      verdicts.add(addressIsAHosts(seen, vip));
+    verdicts.addAll(textsAreInTheirGrammar(snapshot));
+    verdicts.add(nodesAreFewEnough(snapshot));
+    verdicts.add(nodesDiffer(snapshot));
+    for (VirtualAddress vip : snapshot.virtualIps()) {
+      verdicts.add(addressIsAHosts(snapshot, vip));
     }
     return verdicts;
   }
 
-  private static List<Verdict> textsAreInTheirGrammar(Snapshot seen) {
+  private static List<Verdict> textsAreInTheirGrammar(Snapshot snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
-    List<VirtualIP> entries = seen.spec().virtualIPs();
+    List<VirtualIP> entries = snapshot.spec().virtualIPs();
     for (VirtualIP vip : entries) {
       String field = "spec.virtualIPs[%d].".formatted(entries.indexOf(vip));
       if (IpAddress.parse(String.valueOf(vip.address()))
@@ -60,50 +60,52 @@ final class SpecPolicy {
           .isEmpty()) {
         verdicts.add(
             malformed(
-                seen,
+                snapshot,
                 field + "address",
                 vip.address(),
                 "an IPv4 address, or an IPv6 address in the form of RFC 5952"));
       }
-      verdicts.add(matches(seen, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
-      verdicts.add(matches(seen, field + "preferredNode", vip.preferredNode(), NODE));
+      verdicts.add(matches(snapshot, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
+      verdicts.add(matches(snapshot, field + "preferredNode", vip.preferredNode(), NODE));
     }
-    verdicts.add(matches(seen, "spec.healthCheck.path", seen.spec().healthCheck().path(), PATH));
-    seen.spec()
+    verdicts.add(
+        matches(snapshot, "spec.healthCheck.path", snapshot.spec().healthCheck().path(), PATH));
+    snapshot
+        .spec()
         .nodeLabels()
         .forEach(
             (key, value) -> {
-              verdicts.add(matches(seen, "spec.nodeSelector.matchLabels", key, LABEL_KEY));
-              verdicts.add(matches(seen, "spec.nodeSelector.matchLabels", value, LABEL_VALUE));
+              verdicts.add(matches(snapshot, "spec.nodeSelector.matchLabels", key, LABEL_KEY));
+              verdicts.add(matches(snapshot, "spec.nodeSelector.matchLabels", value, LABEL_VALUE));
             });
     return verdicts;
   }
 
   private static Verdict matches(
-      Snapshot seen, String field, @Nullable String text, Pattern grammar) {
+      Snapshot snapshot, String field, @Nullable String text, Pattern grammar) {
     return text == null || grammar.matcher(text).matches()
         ? new Allow()
-        : malformed(seen, field, text, "of the form " + grammar.pattern());
+        : malformed(snapshot, field, text, "of the form " + grammar.pattern());
   }
 
   private static Verdict malformed(
-      Snapshot seen, String field, @Nullable String text, String wanted) {
+      Snapshot snapshot, String field, @Nullable String text, String wanted) {
     return new Reject(
         EndpointReason.MALFORMED_FIELD,
         "ControlPlaneEndpoint %s: %s %s is not %s. Correct it."
-            .formatted(seen.name(), field, quoted(text), wanted));
+            .formatted(snapshot.name(), field, quoted(text), wanted));
   }
 
-  private static Verdict nodesAreFewEnough(Snapshot seen) {
-    return seen.nodeFacts().size() <= MAX_NODES
+  private static Verdict nodesAreFewEnough(Snapshot snapshot) {
+    return snapshot.nodeFacts().size() <= MAX_NODES
         ? new Allow()
         : new Reject(
             EndpointReason.TOO_MANY_NODES,
             "ControlPlaneEndpoint %s: spec.nodeSelector %s matches %d nodes, at most %d can share an"
                     .formatted(
-                        seen.name(),
-                        Node.selectorText(seen.spec().nodeLabels()),
-                        seen.nodeFacts().size(),
+                        snapshot.name(),
+                        Node.selectorText(snapshot.spec().nodeLabels()),
+                        snapshot.nodeFacts().size(),
                         MAX_NODES)
                 + " address. Correct the labels of the nodes: only control-plane nodes may match.");
   }
@@ -112,24 +114,24 @@ final class SpecPolicy {
    * Rejects two nodes with the same address: keepalived could not tell them apart, and HAProxy
    * would count one API server twice.
    */
-  private static Verdict nodesDiffer(Snapshot seen) {
+  private static Verdict nodesDiffer(Snapshot snapshot) {
     Map<IpAddress, String> nodeByAddress = new TreeMap<>();
-    for (NodeFacts node : seen.nodeFacts()) {
+    for (NodeFacts node : snapshot.nodeFacts()) {
       IpAddress address = node.address();
       String other = address == null ? null : nodeByAddress.put(address, node.name());
       if (other != null) {
         return new Reject(
             EndpointReason.NODES_SHARE_ADDRESS,
             "ControlPlaneEndpoint %s: nodes %s and %s both have the InternalIP %s. Correct the"
-                    .formatted(seen.name(), other, node.name(), address)
+                    .formatted(snapshot.name(), other, node.name(), address)
                 + " kubelet's --node-ip on one of them, or delete the Node object that is left over.");
       }
     }
     return new Allow();
   }
 
-  private static Verdict addressIsAHosts(Snapshot seen, VirtualAddress vip) {
-    return seen.nodeFacts().stream()
+  private static Verdict addressIsAHosts(Snapshot snapshot, VirtualAddress vip) {
+    return snapshot.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .flatMap(nic -> nic.addresses().stream())
         .filter(cidr -> cidr.reserves(vip.address()))
@@ -140,8 +142,8 @@ final class SpecPolicy {
                     EndpointReason.ADDRESS_NOT_A_HOSTS,
                     "ControlPlaneEndpoint %s: %s is the %s of the"
                             .formatted(
-                                seen.name(),
-                                EndpointPolicy.address(seen, vip),
+                                snapshot.name(),
+                                EndpointPolicy.address(snapshot, vip),
                                 vip.address().family() == Family.IPV4
                                     ? "network or broadcast address"
                                     : "first address, on which routers answer,")

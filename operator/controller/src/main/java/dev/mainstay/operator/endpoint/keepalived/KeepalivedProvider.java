@@ -28,16 +28,16 @@ public final class KeepalivedProvider implements Provider {
   }
 
   @Override
-  public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
-    Map<String, String> running = seen.running();
+  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
+    Map<String, String> running = snapshot.running();
     boolean confirmed =
-        seen.nodeConfigs().entrySet().stream()
-            .filter(written -> seen.ready(written.getKey()))
+        snapshot.nodeConfigs().entrySet().stream()
+            .filter(written -> snapshot.ready(written.getKey()))
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =
-        NodeTexts.of(plan, seen.generation(), seen.nodeConfigs(), confirmed);
-    boolean changes = !Predecessor.of(seen).isEmpty() || seen.keepsAddress();
-    if (changes || seen.former().kubeVip() != null) {
+        NodeTexts.of(plan, snapshot.generation(), snapshot.nodeConfigs(), confirmed);
+    boolean changes = !Predecessor.of(snapshot).isEmpty() || snapshot.keepsAddress();
+    if (changes || snapshot.former().kubeVip() != null) {
       int port = changes ? 0 : FormerOwners.KUBE_VIP_PORT;
       texts.replaceAll((node, text) -> NodeConfig.read(text).awaiting(port).text());
     }
@@ -47,8 +47,8 @@ public final class KeepalivedProvider implements Provider {
   /** Until the kube-vips of a resource that had the other provider are gone, they have them. */
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot seen, EndpointPlan plan, Map<String, String> texts) {
-    Map<Component, Set<String>> predecessor = Predecessor.of(seen);
+      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
+    Map<Component, Set<String>> predecessor = Predecessor.of(snapshot);
     return predecessor.isEmpty() ? Map.of(Component.VIP, texts.keySet()) : predecessor;
   }
 }

@@ -23,13 +23,13 @@ final class Predecessor {
    * not count once its DaemonSet is gone. If only the kubelet is dead, the agent says whether the
    * pod still has an address.
    */
-  static Map<Component, Set<String>> of(Snapshot seen) {
+  static Map<Component, Set<String>> of(Snapshot snapshot) {
     Map<Component, Set<String>> found = new TreeMap<>();
-    seen.daemonSets().keySet().stream()
+    snapshot.daemonSets().keySet().stream()
         .filter(Component::further)
         .forEach(component -> found.put(component, new TreeSet<>()));
-    seen.pods().stream()
-        .filter(pod -> mayServe(seen, pod))
+    snapshot.pods().stream()
+        .filter(pod -> mayServe(snapshot, pod))
         .forEach(
             pod ->
                 Component.of(pod)
@@ -42,14 +42,14 @@ final class Predecessor {
     return found;
   }
 
-  private static boolean mayServe(Snapshot seen, Pod pod) {
+  private static boolean mayServe(Snapshot snapshot, Pod pod) {
     String node = String.valueOf(pod.getSpec().getNodeName());
-    NodeReport report = seen.reports().get(node);
+    NodeReport report = snapshot.reports().get(node);
     boolean present = report != null && report.vrrp().stream().anyMatch(NodeReport.Vrrp::present);
     String deleted = pod.getMetadata().getDeletionTimestamp();
     boolean stuck =
         deleted != null
-            && Duration.between(Instant.parse(deleted), seen.now()).compareTo(STUCK) > 0;
-    return present || (seen.ready(node) && !stuck);
+            && Duration.between(Instant.parse(deleted), snapshot.now()).compareTo(STUCK) > 0;
+    return present || (snapshot.ready(node) && !stuck);
   }
 }

@@ -23,16 +23,18 @@ final class BgpObjections {
   private BgpObjections() {}
 
   /** {@code image}: of kube-vip. */
-  static Verdict of(Snapshot seen, String image, Bgp bgp) {
+  static Verdict of(Snapshot snapshot, String image, Bgp bgp) {
     return Verdict.strictest(
         List.of(
-            Objections.always(seen, image), peersAreOurs(seen, bgp), addressesAreOutside(seen)));
+            Objections.always(snapshot, image),
+            peersAreOurs(snapshot, bgp),
+            addressesAreOutside(snapshot)));
   }
 
   /** A router accepts only one session from each node. */
-  private static Verdict peersAreOurs(Snapshot seen, Bgp bgp) {
+  private static Verdict peersAreOurs(Snapshot snapshot, Bgp bgp) {
     Set<String> peers = bgp.peers().stream().map(Peer::address).collect(Collectors.toSet());
-    for (Other other : seen.cluster().older()) {
+    for (Other other : snapshot.cluster().older()) {
       Bgp theirs = other.spec().kubeVip().bgp();
       if (!other.spec().routed() || theirs == null) {
         continue;
@@ -42,7 +44,7 @@ final class BgpObjections {
       if (shared.isPresent()) {
         return refused(
             "%sspec.kubeVip.bgp.peers names %s, as ControlPlaneEndpoint %s does, but a router accepts only"
-                    .formatted(subject(seen), shared.get(), other.name())
+                    .formatted(subject(snapshot), shared.get(), other.name())
                 + " one session from a node. Add the virtual IPs to %s instead."
                     .formatted(other.name()));
       }
@@ -50,15 +52,15 @@ final class BgpObjections {
     return new Allow();
   }
 
-  private static Verdict addressesAreOutside(Snapshot seen) {
-    for (VirtualAddress vip : seen.virtualIps()) {
+  private static Verdict addressesAreOutside(Snapshot snapshot) {
+    for (VirtualAddress vip : snapshot.virtualIps()) {
       if (vip.iface() != null) {
         return refused(
             "%s%s.interface is set, but with BGP the address is on the loopback interface. Leave it out."
-                .formatted(subject(seen), field(seen, vip)));
+                .formatted(subject(snapshot), field(snapshot, vip)));
       }
       Optional<IpPrefix> subnet =
-          seen.nodeFacts().stream()
+          snapshot.nodeFacts().stream()
               .flatMap(NodeFacts::interfaces)
               .flatMap(nic -> nic.addresses().stream())
               .filter(cidr -> !cidr.isHost() && cidr.contains(vip.address()))
@@ -66,7 +68,7 @@ final class BgpObjections {
       if (subnet.isPresent()) {
         return refused(
             "%s%s.address %s is in a subnet of the nodes (%s), whose hosts would not ask the router for it."
-                    .formatted(subject(seen), field(seen, vip), vip.address(), subnet.get())
+                    .formatted(subject(snapshot), field(snapshot, vip), vip.address(), subnet.get())
                 + " Choose an address outside of it.");
       }
     }

@@ -39,16 +39,16 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
   private static final int LIFETIME_SECONDS = 60;
 
   @Override
-  public Verdict mayServe(Snapshot seen) {
-    return BgpObjections.of(seen, image, bgp);
+  public Verdict mayServe(Snapshot snapshot) {
+    return BgpObjections.of(snapshot, image, bgp);
   }
 
   @Override
-  public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
+  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
-        seen.generation(),
-        seen.nodeConfigs(),
+        snapshot.generation(),
+        snapshot.nodeConfigs(),
         Map.of(),
         1000 * bgp.holdTimeSeconds(),
         LIFETIME_SECONDS);
@@ -68,7 +68,7 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
 
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot seen, EndpointPlan plan, Map<String, String> texts) {
+      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
     return Group.nodes(plan, texts);
   }
 

@@ -22,18 +22,18 @@ final class Kept {
    * By node, the addresses that it keeps until a kube-vip has them. It keeps none whose network it
    * lacks: nobody could reach it there, and the change would never end.
    */
-  static Map<String, Set<IpAddress>> of(Snapshot seen, Connectivity links) {
+  static Map<String, Set<IpAddress>> of(Snapshot snapshot, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
     Map<String, NodeConfig> configs = new TreeMap<>();
-    seen.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
+    snapshot.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
     configs.forEach(
         (node, config) -> {
           Set<IpAddress> addresses = new TreeSet<>();
-          seen.addresses().stream()
+          snapshot.addresses().stream()
               .filter(
                   address ->
                       config.keeps(address)
-                          ? !isOver(seen, links, node, address)
+                          ? !isOver(snapshot, links, node, address)
                           // The other nodes hand their addresses over to this one by VRRP.
                           : keepaliveds(configs, links, address).equals(List.of(node)))
               .forEach(addresses::add);
@@ -46,10 +46,11 @@ final class Kept {
    * A link that has just returned counts as down while no program runs on it. So the node lets such
    * an address go only when kube-vip has shown with another one that it starts.
    */
-  private static boolean isOver(Snapshot seen, Connectivity links, String node, IpAddress address) {
+  private static boolean isOver(
+      Snapshot snapshot, Connectivity links, String node, IpAddress address) {
     return links.isOffline(node, address)
-        ? seen.addresses().stream().anyMatch(any -> kubeVipHas(seen, any))
-        : kubeVipHas(seen, address);
+        ? snapshot.addresses().stream().anyMatch(any -> kubeVipHas(snapshot, any))
+        : kubeVipHas(snapshot, address);
   }
 
   /** Nodes that still run keepalived on the network of this address. */
@@ -66,9 +67,11 @@ final class Kept {
    * Before kube-vip runs, an old report may still name the keepalived that has just ended. The
    * answer on the address does not count, because none arrives while its network is dead.
    */
-  private static boolean kubeVipHas(Snapshot seen, IpAddress address) {
-    HolderSight sight = seen.holders().own();
+  private static boolean kubeVipHas(Snapshot snapshot, IpAddress address) {
+    HolderSight sight = snapshot.holders().own();
     Set<String> kernels = sight.kernels().getOrDefault(address, Set.of());
-    return seen.runsFurther() && kernels.size() == 1 && kernels.equals(sight.claims().get(address));
+    return snapshot.runsFurther()
+        && kernels.size() == 1
+        && kernels.equals(sight.claims().get(address));
   }
 }

@@ -38,17 +38,17 @@ import java.util.stream.Stream;
 public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
-  public Verdict mayServe(Snapshot seen) {
-    return Objections.of(seen, image);
+  public Verdict mayServe(Snapshot snapshot) {
+    return Objections.of(snapshot, image);
   }
 
   @Override
-  public Map<String, String> texts(Snapshot seen, EndpointPlan plan) {
+  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
-        seen.generation(),
-        seen.nodeConfigs(),
-        Kept.of(seen, Connectivity.of(seen, plan)),
+        snapshot.generation(),
+        snapshot.nodeConfigs(),
+        Kept.of(snapshot, Connectivity.of(snapshot, plan)),
         takeoverMillis(lease),
         0); // kube-vip runs in another pod than anything that could renew its address
   }
@@ -66,8 +66,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
    */
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot seen, EndpointPlan plan, Map<String, String> texts) {
-    Connectivity links = Connectivity.of(seen, plan);
+      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
+    Connectivity links = Connectivity.of(snapshot, plan);
     Map<Component, Set<String>> holding = new TreeMap<>();
     for (Group group : Group.of(plan, texts)) {
       Set<String> nodes = new TreeSet<>(group.nodes());
@@ -75,7 +75,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
       holding.put(group.component(), nodes);
     }
     Set<String> former = new TreeSet<>();
-    seen.nodeConfigs()
+    snapshot
+        .nodeConfigs()
         .forEach(
             (node, text) -> {
               if (plan.instances().stream()
@@ -91,8 +92,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
   public Optional<Step> repair(
-      Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
-    return new LeaseRepair(seen, plan, state, faults).next(lease);
+      Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+    return new LeaseRepair(snapshot, plan, state, faults).next(lease);
   }
 
   /**

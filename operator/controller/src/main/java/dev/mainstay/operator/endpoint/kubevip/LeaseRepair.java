@@ -31,7 +31,7 @@ final class LeaseRepair {
   /** A report may be two seconds older than the Lease, and more on a busy node. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final Snapshot seen;
+  private final Snapshot snapshot;
   private final RolloutState state;
   private final LeaseFaults faults;
   private final Collection<Group> groups;
@@ -52,12 +52,12 @@ final class LeaseRepair {
     }
   }
 
-  LeaseRepair(Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
-    this.seen = seen;
+  LeaseRepair(Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+    this.snapshot = snapshot;
     this.state = state;
     this.faults = faults;
     this.groups = Group.of(plan, state.wantedConfigs());
-    this.links = Connectivity.of(seen, plan);
+    this.links = Connectivity.of(snapshot, plan);
   }
 
   Optional<Step> next(Lease lease) {
@@ -79,7 +79,7 @@ final class LeaseRepair {
   }
 
   private List<Member> members() {
-    Map<String, NodeReport> reports = seen.reports();
+    Map<String, NodeReport> reports = snapshot.reports();
     List<Member> members = new ArrayList<>();
     for (Group group : groups) {
       for (String node : group.nodes()) {
@@ -98,7 +98,7 @@ final class LeaseRepair {
   }
 
   private boolean hasLease(Member member) {
-    Map<IpAddress, Set<String>> leases = seen.holders().own().claims();
+    Map<IpAddress, Set<String>> leases = snapshot.holders().own().claims();
     return member.addresses().stream()
         .anyMatch(
             vrrp -> leases.getOrDefault(vrrp.address(), Set.of()).contains(member.pod().node()));
@@ -112,12 +112,12 @@ final class LeaseRepair {
         .filter(other -> other.group().network() == network && !other.equals(holder))
         .filter(other -> other.isIn("BACKUP") && other.pod().ready())
         .map(other -> other.pod().node())
-        .filter(node -> seen.ready(node) && reachesTheApi(node))
-        .min(Comparator.comparing(seen.drain()::releases).thenComparing(seen::cordoned))
+        .filter(node -> snapshot.ready(node) && reachesTheApi(node))
+        .min(Comparator.comparing(snapshot.drain()::releases).thenComparing(snapshot::cordoned))
         .<Step>map(
             successor ->
                 new PassLeases(
-                    Map.of(Names.lease(seen.name(), network), Map.of(pod.node(), pod.name())),
+                    Map.of(Names.lease(snapshot.name(), network), Map.of(pod.node(), pod.name())),
                     successor,
                     lease.durationSeconds(),
                     lease.retryPeriodSeconds(),
@@ -126,7 +126,7 @@ final class LeaseRepair {
   }
 
   private boolean reachesTheApi(String node) {
-    NodeReport report = seen.reports().get(node);
+    NodeReport report = snapshot.reports().get(node);
     return report != null && report.healthyLoadBalancers() > 0;
   }
 

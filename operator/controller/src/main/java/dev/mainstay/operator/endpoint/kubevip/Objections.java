@@ -17,13 +17,13 @@ final class Objections {
   private Objections() {}
 
   /** With a Lease for each network. {@code image}: of kube-vip. */
-  static Verdict of(Snapshot seen, String image) {
-    return Verdict.strictest(List.of(always(seen, image), leased(seen)));
+  static Verdict of(Snapshot snapshot, String image) {
+    return Verdict.strictest(List.of(always(snapshot, image), leased(snapshot)));
   }
 
   /** In every mode. */
-  static Verdict always(Snapshot seen, String image) {
-    String subject = subject(seen);
+  static Verdict always(Snapshot snapshot, String image) {
+    String subject = subject(snapshot);
     Optional<String> defect = Versions.defect(image);
     if (defect.isPresent()) {
       return new Reject(
@@ -31,19 +31,19 @@ final class Objections {
           "%sthe chart's value kubeVip.image names %s, but %s. Set the tag to v1.2.1."
               .formatted(subject, image, defect.get()));
     }
-    if (seen.spec().failover().preempt()) {
+    if (snapshot.spec().failover().preempt()) {
       return refused(
           subject
               + "spec.failover.preempt is true, but kube-vip has no priorities. Set it to false.");
     }
-    for (VirtualAddress vip : seen.virtualIps()) {
+    for (VirtualAddress vip : snapshot.virtualIps()) {
       if (vip.address().family() == Family.IPV6) {
-        return noIpv6(seen, vip);
+        return noIpv6(snapshot, vip);
       }
       if (vip.preferredNode() != null) {
         return refused(
             "%s%s.preferredNode is set, but kube-vip has no priorities. Leave it out."
-                .formatted(subject, field(seen, vip)));
+                .formatted(subject, field(snapshot, vip)));
       }
     }
     return new Allow();
@@ -53,32 +53,33 @@ final class Objections {
    * kube-vip 1.2.1 cannot skip duplicate address detection (pkg/cluster/service.go). If that finds
    * another holder, it adds the address again without the check (pkg/arp/arp.go).
    */
-  private static Verdict noIpv6(Snapshot seen, VirtualAddress vip) {
+  private static Verdict noIpv6(Snapshot snapshot, VirtualAddress vip) {
     String cause =
-        seen.spec().routed()
+        snapshot.spec().routed()
             ? "Mainstay's BGP sessions carry only IPv4 routes"
             : "kube-vip 1.2.1 cannot move one without a break: it waits for duplicate address detection,"
                 + " which fails while the old holder still answers";
     return refused(
         "%s%s.address %s is an IPv6 address, but %s. Use the provider HAProxyKeepalived for it, here or in a second resource."
-            .formatted(subject(seen), field(seen, vip), vip.address(), cause));
+            .formatted(subject(snapshot), field(snapshot, vip), vip.address(), cause));
   }
 
-  private static Verdict leased(Snapshot seen) {
-    String subject = subject(seen);
-    if (Networks.of(seen.plan(), seen.nodeConfigs().values()).values().stream()
+  private static Verdict leased(Snapshot snapshot) {
+    String subject = subject(snapshot);
+    if (Networks.of(snapshot.plan(), snapshot.nodeConfigs().values()).values().stream()
         .anyMatch(network -> network >= PortSlot.NETWORKS)) {
       return refused(
           "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."
               .formatted(subject, PortSlot.NETWORKS));
     }
-    for (VirtualAddress vip : seen.virtualIps()) {
-      Set<String> nodes = seen.former().of(vip.address());
-      if (!nodes.isEmpty() && !seen.served().contains(vip.address())) {
+    for (VirtualAddress vip : snapshot.virtualIps()) {
+      Set<String> nodes = snapshot.former().of(vip.address());
+      if (!nodes.isEmpty() && !snapshot.served().contains(vip.address())) {
         return new Reject(
             EndpointReason.ADDRESS_IN_USE,
             "%s%s.address %s is on node %s already, and kube-vip would remove it there before another node has"
-                    .formatted(subject, field(seen, vip), vip.address(), String.join(", ", nodes))
+                    .formatted(
+                        subject, field(snapshot, vip), vip.address(), String.join(", ", nodes))
                 + " it. Take it away yourself when no client uses it, or choose the provider"
                 + " HAProxyKeepalived, which takes it over without a break.");
       }
@@ -86,11 +87,11 @@ final class Objections {
     return new Allow();
   }
 
-  static String subject(Snapshot seen) {
-    return "ControlPlaneEndpoint " + seen.name() + ": ";
+  static String subject(Snapshot snapshot) {
+    return "ControlPlaneEndpoint " + snapshot.name() + ": ";
   }
 
-  static String field(Snapshot seen, VirtualAddress vip) {
+  static String field(Snapshot snapshot, VirtualAddress vip) {
     return "spec.virtualIPs[%d]".formatted(vip.index());
   }
 

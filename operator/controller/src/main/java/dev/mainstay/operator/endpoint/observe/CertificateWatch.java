@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * silent API server showed last, because one with expired certificates does not start again.
  */
 public final class CertificateWatch {
-  /** Longer than the interval of {@link Surroundings}, so that the leader does not ask twice. */
+  /**
+   * Longer than the interval of {@link BackgroundLookups}, so that the leader does not ask twice.
+   */
   private static final Duration AT_REST = Duration.ofSeconds(90);
 
   /** Somebody is renewing or restarting, and waits for the page to confirm it. */

@@ -114,7 +114,7 @@ final class VipWatch {
   private long newest;
 
   /** Whether the current outage has been told. */
-  private boolean told;
+  private boolean outageReported;
 
   private long next;
   private long asked;
@@ -231,7 +231,7 @@ final class VipWatch {
       tracker.forget();
       doubtful.clear();
       view = NOT_PROBED;
-      told = false;
+      outageReported = false;
       next = now + QUESTION_AT_REST.toNanos();
       return;
     }
@@ -265,10 +265,10 @@ final class VipWatch {
             .downSince()
             .filter(since -> Duration.between(since, attempt.startedAt()).compareTo(BRIEF) >= 0)
             .isPresent();
-    if (firstAnswer || (lasts && !told)) {
+    if (firstAnswer || (lasts && !outageReported)) {
       onNews.run();
     }
-    told = lasts;
+    outageReported = lasts;
   }
 
   /** A good attempt confirms it only if it comes too late to show that the failures were brief. */

@@ -20,12 +20,12 @@ final class Announcement {
   private Announcement() {}
 
   /** The condition Available: one node is enough. */
-  static Line available(Snapshot seen) {
-    if (seen.reports().isEmpty()) {
+  static Line available(Snapshot snapshot) {
+    if (snapshot.reports().isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
     List<IpAddress> silent =
-        seen.announcing().entrySet().stream()
+        snapshot.announcing().entrySet().stream()
             .filter(address -> address.getValue().isEmpty())
             .map(Map.Entry::getKey)
             .toList();
@@ -38,16 +38,16 @@ final class Announcement {
             Truth.FALSE,
             EndpointReason.NO_HOLDER,
             "No node announces virtual IP %s%s"
-                .formatted(IpAddress.join(", ", silent), because(reasons(seen))));
+                .formatted(IpAddress.join(", ", silent), because(reasons(snapshot))));
   }
 
   /** The condition HolderUnique. With BGP, every node that works should announce all addresses. */
-  static Line everywhere(Snapshot seen) {
-    Map<String, NodeReport> reports = seen.reports();
+  static Line everywhere(Snapshot snapshot) {
+    Map<String, NodeReport> reports = snapshot.reports();
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
-    List<String> reasons = reasons(seen);
+    List<String> reasons = reasons(snapshot);
     List<String> serving =
         reports.entrySet().stream()
             .filter(
@@ -71,10 +71,10 @@ final class Announcement {
   }
 
   /** Why nodes do not announce an address; one reason for each of them. */
-  private static List<String> reasons(Snapshot seen) {
-    Set<IpAddress> addresses = Set.copyOf(seen.addresses());
+  private static List<String> reasons(Snapshot snapshot) {
+    Set<IpAddress> addresses = Set.copyOf(snapshot.addresses());
     List<String> reasons = new ArrayList<>();
-    new TreeMap<>(seen.reports())
+    new TreeMap<>(snapshot.reports())
         .forEach(
             (node, report) -> {
               Set<String> states = new TreeSet<>();

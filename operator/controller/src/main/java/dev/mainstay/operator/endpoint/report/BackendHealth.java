@@ -25,8 +25,8 @@ final class BackendHealth {
 
   private BackendHealth() {}
 
-  static Line of(Snapshot seen, EndpointPlan plan) {
-    Map<String, NodeReport> reports = seen.reports();
+  static Line of(Snapshot snapshot, EndpointPlan plan) {
+    Map<String, NodeReport> reports = snapshot.reports();
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
@@ -44,11 +44,11 @@ final class BackendHealth {
                   + " %s")
               .formatted(String.join(", ", excluded), ExcludedNodes.ADVICE));
     }
-    int up = seen.backendsUp();
-    Layout layout = seen.cluster().layout();
+    int up = snapshot.backendsUp();
+    Layout layout = snapshot.cluster().layout();
     String path = plan.spec().healthCheck().path();
-    if (up == seen.backends()) {
-      Set<String> holders = seen.holders().nodes();
+    if (up == snapshot.backends()) {
+      Set<String> holders = snapshot.holders().nodes();
       return reports.entrySet().stream()
           .filter(r -> holders.contains(r.getKey()) && r.getValue().backendsUp() < up)
           .findFirst()
@@ -56,7 +56,7 @@ final class BackendHealth {
           .orElseGet(() -> allAnswer(reports.values(), path, layout));
     }
     List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
-    if (!forbidding.isEmpty() && forbidding.containsAll(seen.backendsDown())) {
+    if (!forbidding.isEmpty() && forbidding.containsAll(snapshot.backendsDown())) {
       return forbidden(forbidding, path);
     }
     // Only a load balancer of an earlier version takes a server that answers 401 for down.
@@ -74,7 +74,8 @@ final class BackendHealth {
         Truth.FALSE,
         up == 0 ? EndpointReason.NONE_ANSWERS : EndpointReason.SOME_DO_NOT_ANSWER,
         "%d of %d API servers answer the health check GET %s%s."
-            .formatted(up, seen.backends(), path, away(plan, Set.copyOf(seen.backendsDown()))));
+            .formatted(
+                up, snapshot.backends(), path, away(plan, Set.copyOf(snapshot.backendsDown()))));
   }
 
   private static Line allAnswer(Collection<NodeReport> reports, String path, Layout layout) {

@@ -61,8 +61,8 @@ final class ClientPorts {
   }
 
   /** Whether a result is about to come. No event tells of that of another replica. */
-  static boolean pending(Snapshot seen) {
-    return seen.holders().ports().values().stream()
+  static boolean pending(Snapshot snapshot) {
+    return snapshot.holders().ports().values().stream()
         .flatMap(checks -> checks.values().stream())
         .anyMatch(check -> check.result() == Result.PENDING);
   }

@@ -33,21 +33,24 @@ public final class ColdStart {
   private ColdStart() {}
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
-  static Line of(Snapshot seen) {
-    if (seen.cluster().layout().rancher()) {
+  static Line of(Snapshot snapshot) {
+    if (snapshot.cluster().layout().rancher()) {
       return new Line(
           Truth.TRUE,
           EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
           "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
     }
-    List<IpAddress> virtualIps = new ArrayList<>(seen.addresses());
-    seen.cluster().older().forEach(other -> virtualIps.addAll(SpecValues.addresses(other.spec())));
+    List<IpAddress> virtualIps = new ArrayList<>(snapshot.addresses());
+    snapshot
+        .cluster()
+        .older()
+        .forEach(other -> virtualIps.addAll(SpecValues.addresses(other.spec())));
     return of(
         virtualIps,
-        seen.clientPort().listeningPort(new PortSlot(seen.allocation().slot())),
-        seen.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
-        seen.view().kubeletServers(),
-        seen.surroundings().resolved());
+        snapshot.clientPort().listeningPort(new PortSlot(snapshot.allocation().slot())),
+        snapshot.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
+        snapshot.view().kubeletServers(),
+        snapshot.findings().resolved());
   }
 
   /**
@@ -129,13 +132,13 @@ public final class ColdStart {
    * Whether the condition is False. While it is unknown, as after a restart of the operator, the
    * answer in the nodes' configurations stays.
    */
-  public static boolean kubeletNeedsAddress(Snapshot seen) {
-    return switch (of(seen).truth()) {
+  public static boolean kubeletNeedsAddress(Snapshot snapshot) {
+    return switch (of(snapshot).truth()) {
       case TRUE -> false;
       case FALSE -> true;
       case UNKNOWN ->
           NodeConfig.any(
-              seen.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
+              snapshot.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
     };
   }
 

@@ -78,95 +78,99 @@ final class Conditions {
    */
   record Doubts(Duration holder, Duration oneSided) {}
 
-  static void put(ConditionSet set, Snapshot seen, Outcome outcome, Doubts doubts) {
+  static void put(ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts) {
     EndpointPlan plan = outcome.plan();
-    boolean routed = seen.spec().routed();
-    Line answering = routed ? Announcement.available(seen) : available(seen, plan, doubts);
+    boolean routed = snapshot.spec().routed();
+    Line answering = routed ? Announcement.available(snapshot) : available(snapshot, plan, doubts);
     Line available =
         answering.truth() == Truth.TRUE
             ? ClientPorts.of(
                 answering.message(),
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
-                seen.holders().ports(),
-                was(seen, AVAILABLE))
-            : LostAddresses.explain(answering, seen, plan);
-    PartialFailures broken = seen.partialFailures();
+                snapshot.holders().ports(),
+                was(snapshot, AVAILABLE))
+            : LostAddresses.explain(answering, snapshot, plan);
+    PartialFailures broken = snapshot.partialFailures();
     put(
         set,
         AVAILABLE,
         available.truth() == Truth.TRUE ? available : BrokenNodes.mention(available, broken));
     Line tolerant =
-        LostAddresses.explain(FaultTolerance.of(seen, was(seen, FAULT_TOLERANT)), seen, plan);
+        LostAddresses.explain(
+            FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)), snapshot, plan);
     tolerant =
         tolerant.truth() == Truth.TRUE
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
-    put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, seen.reports()));
-    Line unique = routed ? Announcement.everywhere(seen) : holderUnique(seen, plan, doubts);
+    put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, snapshot.reports()));
+    Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
-    put(set, BACKENDS_HEALTHY, BackendHealth.of(seen, plan));
-    put(set, COMPONENTS_HEALTHY, seen.surroundings().components().line());
-    Line applied = configurationApplied(seen, outcome);
+    put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan));
+    put(set, COMPONENTS_HEALTHY, snapshot.findings().components().line());
+    Line applied = configurationApplied(snapshot, outcome);
     put(set, CONFIGURATION_APPLIED, applied);
-    Line coldStart = ColdStart.of(seen);
+    Line coldStart = ColdStart.of(snapshot);
     put(set, COLD_START_SAFE, coldStart);
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
-    if (!seen.surroundings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
+    if (!snapshot.findings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
       put(
           set,
           CERTIFICATE_COVERS_ENDPOINT,
           CertificateCoverage.of(
-              seen.addresses(),
-              seen.nodes().keySet(),
-              seen.surroundings().certificates(),
-              seen.cluster().layout()));
+              snapshot.addresses(),
+              snapshot.nodes().keySet(),
+              snapshot.findings().certificates(),
+              snapshot.cluster().layout()));
     }
-    Optional<Line> tokens = seen.surroundings().tokens();
+    Optional<Line> tokens = snapshot.findings().tokens();
     if (tokens.isPresent() || !set.knows(TOKENS_ACCEPTED)) {
       put(set, TOKENS_ACCEPTED, tokens.orElse(TokenAnswer.NOT_COMPARED));
     }
-    CertificateDates dates = seen.surroundings().dates();
+    CertificateDates dates = snapshot.findings().dates();
     if (!dates.pending() || !set.knows(CERTIFICATES_VALID)) {
       put(
           set,
           CERTIFICATES_VALID,
-          new CertificateReport(dates, seen.cluster().layout(), seen.now()).line());
+          new CertificateReport(dates, snapshot.cluster().layout(), snapshot.now()).line());
     }
     put(
         set,
         CLUSTER_USES_ENDPOINT,
         ClusterUse.of(
-            seen.addresses(),
+            snapshot.addresses(),
             plan.port(),
-            seen.cluster().apiPort(),
-            seen.cluster().servers(),
-            seen.surroundings().resolved()));
+            snapshot.cluster().apiPort(),
+            snapshot.cluster().servers(),
+            snapshot.findings().resolved()));
     put(set, SERVICE_USES_ENDPOINT, outcome.service().line());
-    put(set, PAUSED, paused(seen));
+    put(set, PAUSED, paused(snapshot));
     Progress.put(
-        set, seen, outcome.pending(), new Progress.Others(available, unique, applied, coldStart));
+        set,
+        snapshot,
+        outcome.pending(),
+        new Progress.Others(available, unique, applied, coldStart));
   }
 
   private static void put(ConditionSet set, ConditionType type, Line line) {
     set.put(type, line.truth(), line.reason(), line.message());
   }
 
-  private static Line available(Snapshot seen, EndpointPlan plan, Doubts doubts) {
-    Map<IpAddress, AddressView> answers = seen.holders().answers();
+  private static Line available(Snapshot snapshot, EndpointPlan plan, Doubts doubts) {
+    Map<IpAddress, AddressView> answers = snapshot.holders().answers();
     // A replica on a node without IPv6 relies on what the others see of these addresses.
     List<HolderViews> unprobed =
-        seen.holders().views().stream()
+        snapshot.holders().views().stream()
             .filter(v -> v.address().family() == Family.IPV6 && !answers.containsKey(v.address()))
             .toList();
     if (plan.instances().isEmpty()
         || (answers.isEmpty() && unprobed.stream().allMatch(v -> v.network().isEmpty()))) {
       return Line.unknown("No virtual IP has been probed yet.");
     }
-    boolean was = was(seen, AVAILABLE);
+    boolean was = was(snapshot, AVAILABLE);
     List<IpAddress> silent =
         answers.entrySet().stream()
             .filter(a -> !a.getValue().answering())
-            .filter(a -> !was || lasts(plan, since(a.getValue().downSince(), seen.now())))
+            .filter(a -> !was || lasts(plan, since(a.getValue().downSince(), snapshot.now())))
             .map(a -> a.getKey())
             .collect(Collectors.toCollection(ArrayList::new));
     if (!was || lasts(plan, doubts.holder())) {
@@ -178,7 +182,7 @@ final class Conditions {
           EndpointReason.NO_ANSWER,
           "Virtual IP %s does not answer.".formatted(IpAddress.join(", ", silent)));
     }
-    Map<IpAddress, Set<String>> oneSided = seen.holders().oneSided();
+    Map<IpAddress, Set<String>> oneSided = snapshot.holders().oneSided();
     return oneSided.isEmpty() || (was && !lasts(plan, doubts.oneSided()))
         ? new Line(Truth.TRUE, EndpointReason.ANSWERING, "Every virtual IP answers.")
         : new Line(Truth.FALSE, EndpointReason.NO_ANSWER, text(oneSided));
@@ -211,35 +215,39 @@ final class Conditions {
   }
 
   /** Whether this condition was true in the status as it was read. */
-  private static boolean was(Snapshot seen, ConditionType type) {
-    return Optional.ofNullable(seen.status()).map(s -> s.conditions()).stream()
+  private static boolean was(Snapshot snapshot, ConditionType type) {
+    return Optional.ofNullable(snapshot.status()).map(s -> s.conditions()).stream()
         .flatMap(List::stream)
         .anyMatch(c -> c.type().equals(type.text()) && c.status().equals("True"));
   }
 
-  private static Line holderUnique(Snapshot seen, EndpointPlan plan, Doubts doubts) {
-    if (plan.instances().isEmpty() || seen.reports().isEmpty()) {
+  private static Line holderUnique(Snapshot snapshot, EndpointPlan plan, Doubts doubts) {
+    if (plan.instances().isEmpty() || snapshot.reports().isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
     Optional<Line> doubt =
-        seen.holders()
+        snapshot
+            .holders()
             .doubt()
-            .filter(d -> !was(seen, HOLDER_UNIQUE) || lasts(plan, doubts.holder()));
-    return SecondMachines.found(seen).or(() -> doubt).orElseGet(() -> SecondMachines.none(seen));
+            .filter(d -> !was(snapshot, HOLDER_UNIQUE) || lasts(plan, doubts.holder()));
+    return SecondMachines.found(snapshot)
+        .or(() -> doubt)
+        .orElseGet(() -> SecondMachines.none(snapshot));
   }
 
   /**
    * While a step is pending, its description is the message. Otherwise the configuration hashes
    * that the nodes report decide.
    */
-  private static Line configurationApplied(Snapshot seen, Outcome outcome) {
+  private static Line configurationApplied(Snapshot snapshot, Outcome outcome) {
     return outcome.step() instanceof Step.Done
-        ? AppliedConfiguration.of(outcome.rendering(), seen.nodes().keySet(), seen.reports())
+        ? AppliedConfiguration.of(
+            outcome.rendering(), snapshot.nodes().keySet(), snapshot.reports())
         : new Line(Truth.FALSE, EndpointReason.OUTDATED, outcome.step().description());
   }
 
-  private static Line paused(Snapshot seen) {
-    return seen.spec().paused()
+  private static Line paused(Snapshot snapshot) {
+    return snapshot.spec().paused()
         ? new Line(
             Truth.TRUE,
             EndpointReason.PAUSED_BY_USER,

@@ -29,7 +29,7 @@ public final class EndpointTraffic implements NodeTraffic {
 
   private final EndpointObserver observer;
   private final Clock clock;
-  private volatile boolean told;
+  private volatile boolean guardKnown;
 
   public EndpointTraffic(EndpointObserver observer, Clock clock) {
     this.observer = observer;
@@ -45,7 +45,7 @@ public final class EndpointTraffic implements NodeTraffic {
     if (observer.drains().change(drain)) {
       observer.endpoints().forEach(observer::changed);
     }
-    told = true;
+    guardKnown = true;
   }
 
   @Override
@@ -81,7 +81,7 @@ public final class EndpointTraffic implements NodeTraffic {
    * @param refusing nodes whose etcd member refuses connections
    */
   public Optional<String> page(Set<String> refusing) {
-    if (!told) {
+    if (!guardKnown) {
       return Optional.empty();
     }
     Drain drain = observer.drains().current();

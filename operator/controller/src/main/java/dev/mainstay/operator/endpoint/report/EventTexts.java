@@ -56,14 +56,14 @@ final class EventTexts {
    * @param conditions by type
    * @param answer to a switchover request
    */
-  private record Told(
+  private record Summary(
       long failovers, Map<String, Condition> conditions, Optional<SwitchoverRequest> answer) {
-    private static Told of(@Nullable ControlPlaneEndpointStatus status) {
+    private static Summary of(@Nullable ControlPlaneEndpointStatus status) {
       Map<String, Condition> conditions = new TreeMap<>();
       if (status != null && status.conditions() != null) {
         status.conditions().forEach(c -> conditions.put(c.type(), c));
       }
-      return new Told(
+      return new Summary(
           total(status),
           conditions,
           Optional.ofNullable(status)
@@ -80,8 +80,8 @@ final class EventTexts {
    */
   static List<Item> of(
       @Nullable ControlPlaneEndpointStatus before, ControlPlaneEndpointStatus now) {
-    Told known = Told.of(before);
-    Told next = Told.of(now);
+    Summary known = Summary.of(before);
+    Summary next = Summary.of(now);
     List<Item> news = new ArrayList<>();
     history(now).stream()
         .limit(Math.max(0, next.failovers() - known.failovers()))

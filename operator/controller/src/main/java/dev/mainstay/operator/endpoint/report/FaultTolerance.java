@@ -138,50 +138,51 @@ public final class FaultTolerance implements AddressSurvival {
    * @param was whether it is True so far. Then the report of a silent node counts for some more
    *     seconds, because its agent may only restart. It never makes the condition True
    */
-  static Line of(Snapshot seen, boolean was) {
-    Map<String, NodeReport> answering = new TreeMap<>(seen.healthyReports());
-    answering.keySet().removeAll(silent(seen));
-    Line now = of(seen, answering);
+  static Line of(Snapshot snapshot, boolean was) {
+    Map<String, NodeReport> answering = new TreeMap<>(snapshot.healthyReports());
+    answering.keySet().removeAll(silent(snapshot));
+    Line now = of(snapshot, answering);
     if (now.truth() == Truth.TRUE
         || !was
-        || of(seen, seen.healthyReports()).truth() != Truth.TRUE) {
+        || of(snapshot, snapshot.healthyReports()).truth() != Truth.TRUE) {
       return now;
     }
     return new Line(
         Truth.TRUE,
         EndpointReason.ANOTHER_NODE_MAY_FAIL,
         "No report from %s just now. An agent may only restart, so this turns False after seven seconds."
-            .formatted(String.join(", ", silent(seen))));
+            .formatted(String.join(", ", silent(snapshot))));
   }
 
   /** Selected nodes that did not answer the last poll, or have no recent report. */
-  static Set<String> silent(Snapshot seen) {
-    Set<String> silent = new TreeSet<>(seen.nodes().keySet());
-    seen.view().nodes().values().stream()
-        .filter(sight -> sight.failures() == 0 && sight.fresh(seen.now()).isPresent())
+  static Set<String> silent(Snapshot snapshot) {
+    Set<String> silent = new TreeSet<>(snapshot.nodes().keySet());
+    snapshot.view().nodes().values().stream()
+        .filter(sight -> sight.failures() == 0 && sight.fresh(snapshot.now()).isPresent())
         .forEach(sight -> silent.remove(sight.node()));
     return silent;
   }
 
-  private static Line of(Snapshot seen, Map<String, NodeReport> reports) {
-    Set<IpAddress> addresses = served(seen.addresses(), reports.values(), seen.nodes().size());
+  private static Line of(Snapshot snapshot, Map<String, NodeReport> reports) {
+    Set<IpAddress> addresses =
+        served(snapshot.addresses(), reports.values(), snapshot.nodes().size());
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
     }
-    if (seen.nodes().size() == 1) {
+    if (snapshot.nodes().size() == 1) {
       return new Line(
           Truth.FALSE,
           EndpointReason.ONLY_ONE_NODE,
           "There is one control-plane node; three survive the loss of one. "
-              + MissingLabel.orElse(seen, "Add two nodes."));
+              + MissingLabel.orElse(snapshot, "Add two nodes."));
     }
-    if (seen.nodes().size() == 2) {
+    if (snapshot.nodes().size() == 2) {
       return new Line(
           Truth.FALSE,
           EndpointReason.EVEN_NODE_COUNT,
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. "
-              + MissingLabel.orElse(seen, "Add a third node."));
+              + MissingLabel.orElse(snapshot, "Add a third node."));
     }
     if (reports.values().stream().noneMatch(FaultTolerance::mayHoldAny)) {
       return new Line(
@@ -194,7 +195,7 @@ public final class FaultTolerance implements AddressSurvival {
             .count();
     String counts =
         "%d of %d nodes can hold the address and %d of %d API servers answer"
-            .formatted(able, seen.nodes().size(), up, seen.backends());
+            .formatted(able, snapshot.nodes().size(), up, snapshot.backends());
     Optional<String> needed =
         reports.keySet().stream()
             .sorted()
@@ -212,7 +213,7 @@ public final class FaultTolerance implements AddressSurvival {
                       ? ": no node that could take over reaches two API servers"
                       : ""));
     }
-    if (!keepsQuorum(reports.size(), seen.nodes().size())) {
+    if (!keepsQuorum(reports.size(), snapshot.nodes().size())) {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
@@ -220,20 +221,20 @@ public final class FaultTolerance implements AddressSurvival {
                   .formatted(
                       counts,
                       reports.size(),
-                      seen.nodes().size(),
-                      seen.partialFailures().isEmpty() ? "report" : "are healthy")
+                      snapshot.nodes().size(),
+                      snapshot.partialFailures().isEmpty() ? "report" : "are healthy")
               + " stacked etcd would lose its quorum.");
     }
     String even =
-        seen.nodes().size() % 2 == 0
+        snapshot.nodes().size() % 2 == 0
             ? " "
                 + MissingLabel.orElse(
-                    seen,
+                    snapshot,
                     "%d nodes tolerate no more etcd failures than %d; an odd number is better."
-                        .formatted(seen.nodes().size(), seen.nodes().size() - 1))
+                        .formatted(snapshot.nodes().size(), snapshot.nodes().size() - 1))
             : "";
     String etcd =
-        up < seen.backends()
+        up < snapshot.backends()
             ? " Whether etcd survives the loss of a node is not checked here: see EtcdTopology."
             : "";
     return new Line(

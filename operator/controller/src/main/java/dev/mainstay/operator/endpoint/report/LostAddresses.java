@@ -14,8 +14,8 @@ final class LostAddresses {
   private LostAddresses() {}
 
   /** The same condition, with the cause and the remedy if there are such nodes. */
-  static Line explain(Line line, Snapshot seen, EndpointPlan plan) {
-    Connectivity links = Connectivity.of(seen, plan);
+  static Line explain(Line line, Snapshot snapshot, EndpointPlan plan) {
+    Connectivity links = Connectivity.of(snapshot, plan);
     List<String> lost =
         plan.instances().stream()
             .filter(instance -> instance.address().family() == Family.IPV6)

@@ -13,21 +13,22 @@ final class MissingLabel {
    * Asks for the label if a node that is not selected runs an API server. Otherwise it returns
    * {@code advice}, which asks for more nodes.
    */
-  static String orElse(Snapshot seen, String advice) {
+  static String orElse(Snapshot snapshot, String advice) {
     List<Node> others =
-        seen.cluster().nodes().stream()
-            .filter(node -> !seen.nodes().containsKey(node.name()))
+        snapshot.cluster().nodes().stream()
+            .filter(node -> !snapshot.nodes().containsKey(node.name()))
             .toList();
     String servers =
         others.stream()
             .filter(
-                node -> node.internalIps().stream().anyMatch(seen.cluster().apiServers()::contains))
+                node ->
+                    node.internalIps().stream().anyMatch(snapshot.cluster().apiServers()::contains))
             .map(Node::name)
             .sorted()
             .collect(Collectors.joining(", "));
     String label =
         "the label %s. Put it back: docs/replace-node.md#when-a-node-registers-again."
-            .formatted(Node.selectorText(seen.spec().nodeLabels()));
+            .formatted(Node.selectorText(snapshot.spec().nodeLabels()));
     if (!servers.isEmpty()) {
       return "An API server also runs on %s, whose Node lacks %s".formatted(servers, label);
     }

@@ -45,16 +45,16 @@ final class MoveCause {
 
   static Cause of(
       Transition move,
-      Snapshot seen,
+      Snapshot snapshot,
       Outcome outcome,
       PlannedMoves planned,
       Provider.OfNode providers) {
-    String config = seen.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
-    String program = providers.of(seen.spec(), config).cause();
+    String config = snapshot.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
+    String program = providers.of(snapshot.spec(), config).cause();
     return switchover(outcome.switchover(), move)
         .or(() -> rollOut(move, planned))
         .or(() -> change(move, planned))
-        .orElseGet(() -> observed(move, outcome.plan(), seen.view(), seen.now(), program));
+        .orElseGet(() -> observed(move, outcome.plan(), snapshot.view(), snapshot.now(), program));
   }
 
   private static Optional<Cause> rollOut(Transition move, PlannedMoves planned) {

@@ -25,19 +25,19 @@ final class Progress {
   /** The other conditions that have a say. */
   record Others(Line available, Line unique, Line applied, Line coldStart) {}
 
-  static void put(ConditionSet set, Snapshot seen, Step step, Others others) {
+  static void put(ConditionSet set, Snapshot snapshot, Step step, Others others) {
     Line ready =
         switch (step) {
-          case Step.Done d -> atRest(seen, others);
+          case Step.Done d -> atRest(snapshot, others);
           case Step.Wait w when w.reason() == EndpointReason.ADDRESS_MANAGED ->
-              besideKubeVip(seen, w, others.coldStart());
+              besideKubeVip(snapshot, w, others.coldStart());
           case Step.Wait w -> new Line(Truth.FALSE, w.reason(), w.message());
           case Step.Stop s -> new Line(Truth.FALSE, s.reason(), s.message());
           default -> new Line(Truth.FALSE, EndpointReason.ROLLING, step.description());
         };
     var busy = new Line(Truth.TRUE, ready.reason(), ready.message());
     boolean stalled = step instanceof Step.Stop;
-    PartialFailures broken = seen.partialFailures();
+    PartialFailures broken = snapshot.partialFailures();
     set.put(
         ConditionType.READY,
         stalled ? BrokenNodes.mention(ready, broken) : BrokenNodes.fail(ready, broken));
@@ -49,7 +49,7 @@ final class Progress {
    * If two nodes hold the address, some clients may reach the wrong one, so the endpoint is not
    * Ready. It stays Ready without one of its nodes, because clients are served.
    */
-  private static Line atRest(Snapshot seen, Others others) {
+  private static Line atRest(Snapshot snapshot, Others others) {
     Line available = others.available();
     Line worst =
         available.truth() == Truth.TRUE && others.unique().truth() == Truth.FALSE
@@ -58,7 +58,7 @@ final class Progress {
     if (worst.truth() != Truth.TRUE) {
       return new Line(Truth.FALSE, worst.reason(), worst.message());
     }
-    Set<String> silent = FaultTolerance.silent(seen);
+    Set<String> silent = FaultTolerance.silent(snapshot);
     String message =
         silent.isEmpty()
             ? "Rolled out and answering."
@@ -76,7 +76,7 @@ final class Progress {
    * A static pod of kube-vip starts without the API, and Mainstay's pods do not. So nobody is told
    * to stop kube-vip while a kubelet may need its address.
    */
-  private static Line besideKubeVip(Snapshot seen, Step.Wait wait, Line coldStart) {
+  private static Line besideKubeVip(Snapshot snapshot, Step.Wait wait, Line coldStart) {
     return new Line(
         Truth.FALSE,
         wait.reason(),
@@ -84,6 +84,6 @@ final class Progress {
             ? wait.message()
             : ("ControlPlaneEndpoint %s: kube-vip has the virtual IP. Leave it running until"
                     + " ColdStartSafe is True, or the cluster may not start again. %s")
-                .formatted(seen.name(), coldStart.message()));
+                .formatted(snapshot.name(), coldStart.message()));
   }
 }

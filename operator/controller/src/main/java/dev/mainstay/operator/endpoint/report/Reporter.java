@@ -82,65 +82,68 @@ public final class Reporter {
    * result, or the time in the status has to be renewed.
    */
   public UpdateControl<ControlPlaneEndpoint> report(
-      Snapshot seen, ReportMemory memory, Outcome outcome) {
-    List<Transition> moves = seen.spec().routed() ? memory.withdrawals.next(seen) : seen.moves();
-    UpdateControl<ControlPlaneEndpoint> update = update(seen, memory, outcome, moves);
-    ControlPlaneEndpointStatus status = update.getResource().orElse(seen.endpoint()).getStatus();
+      Snapshot snapshot, ReportMemory memory, Outcome outcome) {
+    List<Transition> moves =
+        snapshot.spec().routed() ? memory.withdrawals.next(snapshot) : snapshot.moves();
+    UpdateControl<ControlPlaneEndpoint> update = update(snapshot, memory, outcome, moves);
+    ControlPlaneEndpointStatus status =
+        update.getResource().orElse(snapshot.endpoint()).getStatus();
     Duration pause =
-        ClientPorts.pending(seen) ? WHILE_PROBING : heartbeat.pause(status, seen.now());
+        ClientPorts.pending(snapshot) ? WHILE_PROBING : heartbeat.pause(status, snapshot.now());
     return update.rescheduleAfter(
-        FailoverHistory.settling(moves, seen.now())
+        FailoverHistory.settling(moves, snapshot.now())
             .filter(left -> left.compareTo(pause) < 0)
             .orElse(pause));
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
-      Snapshot seen, ReportMemory memory, Outcome outcome, List<Transition> moves) {
-    ControlPlaneEndpointStatus before = seen.status();
+      Snapshot snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+    ControlPlaneEndpointStatus before = snapshot.status();
     boolean doubt =
-        seen.holders().doubt().isPresent()
+        snapshot.holders().doubt().isPresent()
             && !MoveCause.excuses(
-                outcome.switchover(), seen.holders().inSeveralKernels(), seen.now());
+                outcome.switchover(), snapshot.holders().inSeveralKernels(), snapshot.now());
     ControlPlaneEndpointStatus after =
         StatusFactory.status(
-            seen,
+            snapshot,
             outcome,
             new Doubts(
                 memory.holderInDoubt.time(doubt),
-                memory.oneSided.time(!seen.holders().oneSided().isEmpty())),
-            failovers(seen, memory, outcome, moves),
-            certNotAfter.writable(seen.now()),
-            partialFailure.writable(seen.now()));
-    warnOfCertificates(seen, memory, after);
+                memory.oneSided.time(!snapshot.holders().oneSided().isEmpty())),
+            failovers(snapshot, memory, outcome, moves),
+            certNotAfter.writable(snapshot.now()),
+            partialFailure.writable(snapshot.now()));
+    warnOfCertificates(snapshot, memory, after);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
-        && !heartbeat.due(before, seen.now())) {
+        && !heartbeat.due(before, snapshot.now())) {
       return UpdateControl.noUpdate();
     }
     // A status from a cache may be older than the last one that was written.
     ControlPlaneEndpointStatus reported = memory.reported == null ? before : memory.reported;
     memory.reported = after;
     for (EventTexts.Item item : EventTexts.of(reported, after)) {
-      events.record(item.good(), seen.endpoint(), item.reason(), item.text());
+      events.record(item.good(), snapshot.endpoint(), item.reason(), item.text());
     }
     return UpdateControl.patchStatus(
-        carrier(seen.endpoint(), after.with(after.conditions(), heartbeat.stamp(seen.now()))));
+        carrier(
+            snapshot.endpoint(), after.with(after.conditions(), heartbeat.stamp(snapshot.now()))));
   }
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
   private void warnOfCertificates(
-      Snapshot seen, ReportMemory memory, ControlPlaneEndpointStatus status) {
+      Snapshot snapshot, ReportMemory memory, ControlPlaneEndpointStatus status) {
     Condition due =
         conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
     Warning last = memory.certificateWarning;
-    if (due == null || seen.surroundings().dates().pending()) {
+    if (due == null || snapshot.findings().dates().pending()) {
       memory.certificateWarning = null;
     } else if (last == null
         || !last.reason().equals(due.reason())
-        || Duration.between(last.at(), seen.now()).abs().compareTo(WARN_AGAIN) >= 0) {
-      memory.certificateWarning = new Warning(due.reason(), seen.now());
+        || Duration.between(last.at(), snapshot.now()).abs().compareTo(WARN_AGAIN) >= 0) {
+      memory.certificateWarning = new Warning(due.reason(), snapshot.now());
       EventTexts.Item item = EventTexts.item(due);
-      events.warning(seen.endpoint(), item.reason(), item.text());
+      events.warning(snapshot.endpoint(), item.reason(), item.text());
     }
   }
 
@@ -181,21 +184,22 @@ public final class Reporter {
    * the daemons start.
    */
   private @Nullable FailoverStatus failovers(
-      Snapshot seen, ReportMemory memory, Outcome outcome, List<Transition> moves) {
-    ControlPlaneEndpointStatus before = seen.status();
+      Snapshot snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+    ControlPlaneEndpointStatus before = snapshot.status();
     FailoverStatus known = before == null ? null : before.failover();
     if (known == null) {
       return outcome.step() instanceof Step.Done
-          ? new FailoverStatus(0L, null, null, seen.now().truncatedTo(ChronoUnit.MILLIS).toString())
+          ? new FailoverStatus(
+              0L, null, null, snapshot.now().truncatedTo(ChronoUnit.MILLIS).toString())
           : null;
     }
     FailoverStatus merged =
         FailoverHistory.merge(
             known,
             moves,
-            seen.now(),
-            move -> MoveCause.of(move, seen, outcome, memory.plannedMoves, providers));
-    return WokenClients.add(known, merged, seen.view().nodes(), seen.now());
+            snapshot.now(),
+            move -> MoveCause.of(move, snapshot, outcome, memory.plannedMoves, providers));
+    return WokenClients.add(known, merged, snapshot.view().nodes(), snapshot.now());
   }
 
   private static List<Condition> conditions(@Nullable ControlPlaneEndpointStatus status) {

@@ -20,16 +20,17 @@ final class SecondMachines {
   private SecondMachines() {}
 
   /** The False condition; empty if no such machine answers. */
-  static Optional<Line> found(Snapshot seen) {
+  static Optional<Line> found(Snapshot snapshot) {
     List<String> texts = new ArrayList<>();
-    for (HolderViews view : seen.holders().views()) {
-      seen.reports()
+    for (HolderViews view : snapshot.holders().views()) {
+      snapshot
+          .reports()
           .forEach(
               (holder, report) -> {
                 if (view.heard().contains(holder)
-                    && !seen.view().hasYielded(report, view.address())) {
+                    && !snapshot.view().hasYielded(report, view.address())) {
                   report.alsoAnswering().getOrDefault(view.address(), List.of()).stream()
-                      .flatMap(mac -> text(seen, view, holder, mac).stream())
+                      .flatMap(mac -> text(snapshot, view, holder, mac).stream())
                       .forEach(texts::add);
                 }
               });
@@ -41,15 +42,15 @@ final class SecondMachines {
   }
 
   /** The True condition. It claims nothing about other machines unless the holders have asked. */
-  static Line none(Snapshot seen) {
+  static Line none(Snapshot snapshot) {
     List<IpAddress> unasked =
-        seen.addresses().stream()
+        snapshot.addresses().stream()
             .filter(
                 address ->
-                    seen.reports().values().stream()
+                    snapshot.reports().values().stream()
                         .noneMatch(report -> report.alsoAnswering().containsKey(address)))
             .toList();
-    String kind = seen.hasIpv6() ? "ARP or NDP" : "ARP";
+    String kind = snapshot.hasIpv6() ? "ARP or NDP" : "ARP";
     return new Line(
         Truth.TRUE,
         EndpointReason.ONE_HOLDER,
@@ -62,13 +63,14 @@ final class SecondMachines {
   }
 
   /** Empty for a node whose own report tells whether it has the address: that is newer. */
-  private static Optional<String> text(Snapshot seen, HolderViews view, String holder, String mac) {
+  private static Optional<String> text(
+      Snapshot snapshot, HolderViews view, String holder, String mac) {
     IpAddress address = view.address();
     Optional<NodeSight> node =
-        seen.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
+        snapshot.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
     if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
       // The other sources leave out the address of a demoted node, because it should be muted.
-      return node.filter(n -> keeps(seen, n, address))
+      return node.filter(n -> keeps(snapshot, n, address))
           .map(
               n ->
                   "Virtual IP %s is on node %s, but the demoted node %s answers for it, too. Repair that node, or power it off."
@@ -93,9 +95,11 @@ final class SecondMachines {
     return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
   }
 
-  private static boolean keeps(Snapshot seen, NodeSight node, IpAddress address) {
+  private static boolean keeps(Snapshot snapshot, NodeSight node, IpAddress address) {
     NodeReport last = node.report();
-    return last != null && last.held().contains(address) && seen.view().hasYielded(last, address);
+    return last != null
+        && last.held().contains(address)
+        && snapshot.view().hasYielded(last, address);
   }
 
   private static boolean runs(NodeSight node, IpAddress address) {

@@ -48,7 +48,7 @@ final class StatusFactory {
    * {@code nodes[].partialFailure}.
    */
   static ControlPlaneEndpointStatus status(
-      Snapshot seen,
+      Snapshot snapshot,
       Outcome outcome,
       Doubts doubts,
       @Nullable FailoverStatus failover,
@@ -56,32 +56,36 @@ final class StatusFactory {
       boolean withEvidence) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
-    seen.holders().views().forEach(view -> holders.put(view.address(), view));
+    snapshot.holders().views().forEach(view -> holders.put(view.address(), view));
     List<VirtualIPStatus> addresses =
         plan.instances().stream()
             .map(
                 i ->
-                    seen.spec().routed()
-                        ? announced(seen, i)
-                        : address(seen, plan, i, Objects.requireNonNull(holders.get(i.address()))))
+                    snapshot.spec().routed()
+                        ? announced(snapshot, i)
+                        : address(
+                            snapshot, plan, i, Objects.requireNonNull(holders.get(i.address()))))
             .toList();
-    ControlPlaneEndpointStatus before = seen.status();
+    ControlPlaneEndpointStatus before = snapshot.status();
     var conditions =
         new ConditionSet(
             before == null || before.conditions() == null ? List.of() : before.conditions(),
-            seen.generation(),
-            Clock.fixed(seen.now(), ZoneOffset.UTC));
-    Conditions.put(conditions, seen, outcome, doubts);
+            snapshot.generation(),
+            Clock.fixed(snapshot.now(), ZoneOffset.UTC));
+    Conditions.put(conditions, snapshot, outcome, doubts);
     var slot = new PortSlot(plan.slot());
     IpAddress first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
     return new ControlPlaneEndpointStatus(
-        seen.generation(),
+        snapshot.generation(),
         first == null ? null : "https://" + first.withPort(plan.port()),
         addresses.isEmpty() ? null : holder(addresses.getFirst()),
-        seen.readyNodes() + "/" + seen.nodes().size(),
-        seen.backendsUp() + "/" + seen.backends(),
+        snapshot.readyNodes() + "/" + snapshot.nodes().size(),
+        snapshot.backendsUp() + "/" + snapshot.backends(),
         addresses,
-        nodes(seen, withDates ? seen.surroundings().dates() : CertificateDates.NONE, withEvidence),
+        nodes(
+            snapshot,
+            withDates ? snapshot.findings().dates() : CertificateDates.NONE,
+            withEvidence),
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
@@ -94,7 +98,7 @@ final class StatusFactory {
   }
 
   /** An address that every node should announce by BGP. */
-  private static VirtualIPStatus announced(Snapshot seen, VrrpPlan.Instance instance) {
+  private static VirtualIPStatus announced(Snapshot snapshot, VrrpPlan.Instance instance) {
     return new VirtualIPStatus(
         instance.address().toString(),
         SpecValues.LOOPBACK,
@@ -103,7 +107,7 @@ final class StatusFactory {
         null,
         null,
         candidates(instance),
-        seen.announcing().getOrDefault(instance.address(), Set.of()).stream()
+        snapshot.announcing().getOrDefault(instance.address(), Set.of()).stream()
             .limit(MAX_NODES)
             .toList());
   }
@@ -117,7 +121,7 @@ final class StatusFactory {
   }
 
   private static VirtualIPStatus address(
-      Snapshot seen, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
+      Snapshot snapshot, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
     Optional<String> holder = views.holder();
     Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
     return new VirtualIPStatus(
@@ -127,7 +131,7 @@ final class StatusFactory {
             .map(Allocation.Seat::iface)
             .orElse(null),
         holder.orElse(null),
-        holder.map(h -> since(seen, instance.address(), h)).orElse(null),
+        holder.map(h -> since(snapshot, instance.address(), h)).orElse(null),
         holder.map(views::observedBy).orElse(null),
         instance.routerId(),
         candidates(instance),
@@ -138,27 +142,29 @@ final class StatusFactory {
    * When the holder took the address. The time in the status is kept while the holder stays the
    * same; otherwise this is the time of the snapshot.
    */
-  private static String since(Snapshot seen, IpAddress address, String holder) {
-    return Optional.ofNullable(seen.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
+  private static String since(Snapshot snapshot, IpAddress address, String holder) {
+    return Optional.ofNullable(snapshot.status())
+        .map(ControlPlaneEndpointStatus::virtualIPs)
+        .stream()
         .flatMap(List::stream)
         .filter(v -> v.address().equals(address.toString()) && holder.equals(v.holder()))
         .map(VirtualIPStatus::since)
         .findFirst()
-        .orElse(Timestamps.format(seen.now()));
+        .orElse(Timestamps.format(snapshot.now()));
   }
 
   private static List<NodeStatus> nodes(
-      Snapshot seen, CertificateDates dates, boolean withEvidence) {
-    PartialFailures broken = seen.partialFailures();
-    Set<String> holders = seen.holders().nodes();
+      Snapshot snapshot, CertificateDates dates, boolean withEvidence) {
+    PartialFailures broken = snapshot.partialFailures();
+    Set<String> holders = snapshot.holders().nodes();
     List<NodeStatus> result = new ArrayList<>();
-    seen.nodeAddresses().entrySet().stream()
+    snapshot.nodeAddresses().entrySet().stream()
         .limit(MAX_NODES)
         .forEach(
             n -> {
-              NodeSight sight = seen.view().nodes().get(n.getKey());
+              NodeSight sight = snapshot.view().nodes().get(n.getKey());
               Optional<NodeReport> report =
-                  Optional.ofNullable(sight).flatMap(s -> s.fresh(seen.now()));
+                  Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now()));
               boolean fault = broken.contains(n.getKey()) && !holders.contains(n.getKey());
               result.add(
                   new NodeStatus(

@@ -22,29 +22,29 @@ public final class DrainProgress {
   /** The new holder wakes the clients of the old one within this time. */
   static final Duration WAKE_UP = Duration.ofMillis(1500);
 
-  private final Snapshot seen;
+  private final Snapshot snapshot;
   private final Outcome outcome;
   private final String node;
   private final Map<String, NodeReport> reports;
   private final List<String> waiting = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
 
-  private DrainProgress(Snapshot seen, Outcome outcome, String node) {
-    this.seen = seen;
+  private DrainProgress(Snapshot snapshot, Outcome outcome, String node) {
+    this.snapshot = snapshot;
     this.outcome = outcome;
     this.node = node;
-    this.reports = seen.reports();
+    this.reports = snapshot.reports();
   }
 
   /** {@code node}: has the permit. */
-  public static Progress of(Snapshot seen, Outcome outcome, String node) {
-    boolean serves = !seen.served().isEmpty() || !seen.nodeConfigs().isEmpty();
-    boolean uses = seen.nodes().containsKey(node) || seen.nodeConfigs().containsKey(node);
-    return serves && uses ? new DrainProgress(seen, outcome, node).judge() : Progress.LEFT;
+  public static Progress of(Snapshot snapshot, Outcome outcome, String node) {
+    boolean serves = !snapshot.served().isEmpty() || !snapshot.nodeConfigs().isEmpty();
+    boolean uses = snapshot.nodes().containsKey(node) || snapshot.nodeConfigs().containsKey(node);
+    return serves && uses ? new DrainProgress(snapshot, outcome, node).judge() : Progress.LEFT;
   }
 
   private Progress judge() {
-    if (seen.spec().paused()) {
+    if (snapshot.spec().paused()) {
       add(waiting, "spec.paused is true, so nothing is moved. Set it to false to go on.");
     } else {
       apiServer();
@@ -59,8 +59,8 @@ public final class DrainProgress {
       add(skipped, "%s has the only API server, which stays in use.".formatted(node));
       return;
     }
-    for (String other : seen.nodes().keySet()) {
-      if (!other.equals(node) && seen.nodeConfigs().containsKey(other)) {
+    for (String other : snapshot.nodes().keySet()) {
+      if (!other.equals(node) && snapshot.nodeConfigs().containsKey(other)) {
         confirmation(other);
       }
     }
@@ -68,12 +68,12 @@ public final class DrainProgress {
 
   private void confirmation(String other) {
     NodeReport report = reports.get(other);
-    boolean holds = seen.holders().nodes().contains(other);
-    if (!holds && seen.partialFailures().contains(other)) {
+    boolean holds = snapshot.holders().nodes().contains(other);
+    if (!holds && snapshot.partialFailures().contains(other)) {
       return; // it has no clients, and may be unable to confirm
     }
     if (report == null) {
-      if (holds || (seen.ready(other) && !seen.drain().releases(other))) {
+      if (holds || (snapshot.ready(other) && !snapshot.drain().releases(other))) {
         silent(other);
       }
     } else if (report.drained() == null) {
@@ -99,17 +99,18 @@ public final class DrainProgress {
           "only %s can hold virtual IP %s, which will go down with it."
               .formatted(node, IpAddress.join(", ", fixed)));
     }
-    if (seen.spec().routed()) {
+    if (snapshot.spec().routed()) {
       if (fixed.isEmpty()) {
         routes();
       }
-    } else if (!fixed.containsAll(seen.addresses())) {
+    } else if (!fixed.containsAll(snapshot.addresses())) {
       obstacle(fixed).ifPresent(why -> add(waiting, why + " " + outcome.step().description()));
     }
   }
 
   private Optional<String> obstacle(List<IpAddress> fixed) {
-    if (seen.addresses().stream().anyMatch(address -> !fixed.contains(address) && holds(address))) {
+    if (snapshot.addresses().stream()
+        .anyMatch(address -> !fixed.contains(address) && holds(address))) {
       return Optional.of("%s still holds a virtual IP.".formatted(node));
     }
     if (Optional.ofNullable(outcome.switchover())
@@ -124,7 +125,7 @@ public final class DrainProgress {
   }
 
   private boolean holds(IpAddress address) {
-    HolderSight sight = seen.holders().own();
+    HolderSight sight = snapshot.holders().own();
     return node.equals(sight.answers().get(address))
         || sight.kernels().getOrDefault(address, Set.of()).contains(node)
         || sight.claims().getOrDefault(address, Set.of()).contains(node);
@@ -133,13 +134,13 @@ public final class DrainProgress {
   /** A move between other nodes counts too, because it resets all connections. */
   private boolean disturbs(SwitchoverRun run) {
     return run.endedAt() == null
-        || Duration.between(SwitchoverEnd.at(run), seen.now()).abs().compareTo(WAKE_UP) < 0;
+        || Duration.between(SwitchoverEnd.at(run), snapshot.now()).abs().compareTo(WAKE_UP) < 0;
   }
 
   /** What an earlier configuration allows is not known, so the written one has to run. */
   private boolean mayPreempt() {
-    String written = seen.nodeConfigs().get(node);
-    String running = seen.running().get(node);
+    String written = snapshot.nodeConfigs().get(node);
+    String running = snapshot.running().get(node);
     return written != null
         && running != null
         && (NodeConfig.read(written).preempts()
@@ -149,7 +150,7 @@ public final class DrainProgress {
   private void routes() {
     NodeReport report = reports.get(node);
     if (report == null) {
-      if (seen.ready(node)) {
+      if (snapshot.ready(node)) {
         silent(node);
       }
     } else if (report.drained() == null) {
@@ -174,6 +175,6 @@ public final class DrainProgress {
   }
 
   private void add(List<String> messages, String text) {
-    messages.add("ControlPlaneEndpoint %s: %s".formatted(seen.name(), text.strip()));
+    messages.add("ControlPlaneEndpoint %s: %s".formatted(snapshot.name(), text.strip()));
   }
 }

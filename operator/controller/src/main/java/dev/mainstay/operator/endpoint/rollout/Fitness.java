@@ -40,7 +40,7 @@ final class Fitness {
    */
   static final Duration SETTLED = Duration.ofSeconds(5);
 
-  private final Snapshot seen;
+  private final Snapshot snapshot;
   private final Map<String, NodeReport> reports;
   private final String provider;
   private final Set<Component> holding;
@@ -72,22 +72,22 @@ final class Fitness {
    * @param loadBalancer wanted haproxy.cfg
    */
   Fitness(
-      Snapshot seen,
+      Snapshot snapshot,
       String provider,
       Set<Component> holding,
       Map<Component, String> templates,
       String loadBalancer,
       PodTimers timers) {
-    this.seen = seen;
+    this.snapshot = snapshot;
     this.provider = provider;
     this.holding = holding;
-    this.reports = seen.reports();
+    this.reports = snapshot.reports();
     this.templates = templates;
     this.loadBalancerHash = ConfigHash.of(loadBalancer);
     this.timers = timers;
-    this.links = Connectivity.of(seen, seen.plan());
+    this.links = Connectivity.of(snapshot, snapshot.plan());
     timers.ready.retain(
-        seen.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
+        snapshot.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
   }
 
   /** Gives a replacement pod the full time limit. */
@@ -123,7 +123,9 @@ final class Fitness {
       return "node " + node + " gives no status";
     }
     if (!component.balances()) {
-      return holding.contains(component) && seen.nodeConfigs().containsKey(node) ? unfit(node) : "";
+      return holding.contains(component) && snapshot.nodeConfigs().containsKey(node)
+          ? unfit(node)
+          : "";
     }
     NodeReport.LoadBalancer twin =
         report.loadBalancers().get(component.equals(Component.LB_A) ? "a" : "b");
@@ -169,7 +171,7 @@ final class Fitness {
    */
   String unfit(String name, Predicate<IpAddress> addresses) {
     NodeReport report = reports.get(name);
-    Node node = seen.nodes().get(name);
+    Node node = snapshot.nodes().get(name);
     if (node == null || !node.ready()) {
       return "its Node is not Ready";
     }
@@ -182,7 +184,7 @@ final class Fitness {
     if (report.vrrp().isEmpty()) {
       return "its %s has no configuration yet".formatted(provider);
     }
-    Set<IpAddress> expected = new HashSet<>(seen.addresses());
+    Set<IpAddress> expected = new HashSet<>(snapshot.addresses());
     expected.removeAll(links.excused(name));
     String states =
         report.vrrp().stream()

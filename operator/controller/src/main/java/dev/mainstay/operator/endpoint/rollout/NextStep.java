@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides the next step: a step of the roll-out, a step of a switchover, or to wait. */
 public final class NextStep {
   private final Provider provider;
-  private final Snapshot seen;
+  private final Snapshot snapshot;
   private final RolloutMemory memory;
   private final EndpointPlan plan;
   private final Rendering rendering;
@@ -58,27 +58,27 @@ public final class NextStep {
    */
   public NextStep(
       Provider provider,
-      Snapshot seen,
+      Snapshot snapshot,
       RolloutMemory memory,
       EndpointPlan plan,
       Rendering rendering,
       Map<Component, String> templates) {
     this.provider = provider;
-    this.seen = seen;
+    this.snapshot = snapshot;
     this.memory = memory;
     this.plan = plan;
     this.rendering = rendering;
-    Map<Component, Set<String>> holding = provider.holding(seen, plan, rendering.nodes());
+    Map<Component, Set<String>> holding = provider.holding(snapshot, plan, rendering.nodes());
     this.fitness =
         new Fitness(
-            seen,
+            snapshot,
             provider.name(),
             holding.keySet(),
             templates,
             rendering.loadBalancer(),
             memory.pods);
-    this.faults = NetworkFaults.of(seen, fitness.links(), memory.holderInDoubt);
-    this.states = new RolloutStates(seen, templates, rendering, fitness, holding, faults);
+    this.faults = NetworkFaults.of(snapshot, fitness.links(), memory.holderInDoubt);
+    this.states = new RolloutStates(snapshot, templates, rendering, fitness, holding, faults);
   }
 
   /**
@@ -125,12 +125,12 @@ public final class NextStep {
    */
   private String unmet() {
     List<String> wishes = new ArrayList<>();
-    boolean drained = !seen.nodes().values().stream().allMatch(Node::cordoned);
-    seen.holders().nodes().stream()
-        .filter(node -> drained && seen.cordoned(node))
+    boolean drained = !snapshot.nodes().values().stream().allMatch(Node::cordoned);
+    snapshot.holders().nodes().stream()
+        .filter(node -> drained && snapshot.cordoned(node))
         .forEach(node -> wishes.add("cordoned node " + node + " keeps its virtual IP"));
-    SwitchoverStatus told = switchover();
-    String answered = told == null || told.request() == null ? "" : told.request().node();
+    SwitchoverStatus status = switchover();
+    String answered = status == null || status.request() == null ? "" : status.request().node();
     asked()
         .filter(node -> !node.equals(answered))
         .ifPresent(node -> wishes.add("the switchover to " + node + " waits"));
@@ -138,7 +138,7 @@ public final class NextStep {
   }
 
   private Optional<String> asked() {
-    return Optional.ofNullable(Labels.annotation(seen.endpoint(), Labels.SWITCHOVER))
+    return Optional.ofNullable(Labels.annotation(snapshot.endpoint(), Labels.SWITCHOVER))
         .filter(node -> !node.isEmpty());
   }
 
@@ -152,25 +152,25 @@ public final class NextStep {
       return instead(step);
     }
     Optional<Step> repair =
-        moving ? Optional.empty() : provider.repair(seen, plan, state, memory.leases);
+        moving ? Optional.empty() : provider.repair(snapshot, plan, state, memory.leases);
     if (repair.isPresent()) {
       return instead(repair.get());
     }
-    Map<IpAddress, Optional<String>> holders = faults.served(seen.holders()).agreed();
+    Map<IpAddress, Optional<String>> holders = faults.served(snapshot.holders()).agreed();
     Switchovers.Decision decision =
         Switchovers.decide(
             new Switchovers.Input(
-                seen.name(),
-                seen.now(),
+                snapshot.name(),
+                snapshot.now(),
                 asked(),
                 running(),
                 step instanceof Step.HandOver h ? Optional.of(h) : Optional.empty(),
                 holders,
                 candidates(state, holders),
-                seen.drain()));
+                snapshot.drain()));
     Step next =
         SwitchoverSteps.next(
-            state, decision, step, run -> provider.release(seen.name(), state, run));
+            state, decision, step, run -> provider.release(snapshot.name(), state, run));
     if (next instanceof Step.ReplacePod r) {
       fitness.restartTimeLimit(r.node(), r.component());
     }
@@ -179,11 +179,11 @@ public final class NextStep {
 
   /** The status of planned moves while no step is decided; null if there is none. */
   private @Nullable SwitchoverStatus switchover() {
-    return SwitchoverEnd.overdue(seen.name(), running(), seen.now());
+    return SwitchoverEnd.overdue(snapshot.name(), running(), snapshot.now());
   }
 
   private @Nullable SwitchoverStatus running() {
-    ControlPlaneEndpointStatus status = seen.status();
+    ControlPlaneEndpointStatus status = snapshot.status();
     return status == null ? null : status.switchover();
   }
 
@@ -196,20 +196,20 @@ public final class NextStep {
     // Only addresses with a holder can move now. Network faults of other addresses do not matter.
     Predicate<IpAddress> held =
         address -> holders.getOrDefault(address, Optional.empty()).isPresent();
-    Map<String, NodeReport> reports = seen.reports();
+    Map<String, NodeReport> reports = snapshot.reports();
     // Fitness ignores these, because the roll-out that ends a demotion must not wait for it.
-    Map<String, String> broken = seen.partialFailures().evidence();
+    Map<String, String> broken = snapshot.partialFailures().evidence();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())
         .map(VrrpPlan.Candidate::node)
         .distinct()
         .map(
             node -> {
-              NodeSight sight = seen.view().nodes().get(node);
+              NodeSight sight = snapshot.view().nodes().get(node);
               return new Switchovers.Candidate(
                   node,
                   sight != null && (sight.seen() != null || sight.failures() > 0),
-                  seen.cordoned(node),
+                  snapshot.cordoned(node),
                   broken.containsKey(node) ? "it " + broken.get(node) : fitness.unfit(node, held),
                   reports.containsKey(node) || broken.containsKey(node),
                   state.holding().keySet().stream()

@@ -54,7 +54,7 @@ public record Outcome(
   }
 
   /** Time until the next reconcile, unless an event triggers it earlier. */
-  public Duration pause(Snapshot seen) {
+  public Duration pause(Snapshot snapshot) {
     Duration pause =
         switch (pending()) {
           case Step.Done d -> AT_REST;
@@ -65,9 +65,9 @@ public record Outcome(
         };
     // No event arrives when a doubt has lasted long enough to change the conditions.
     boolean doubt =
-        seen.holders().doubt().isPresent()
-            || !seen.holders().oneSided().isEmpty()
-            || seen.expectsChange();
+        snapshot.holders().doubt().isPresent()
+            || !snapshot.holders().oneSided().isEmpty()
+            || snapshot.expectsChange();
     return doubt && pause.compareTo(WHILE_IN_DOUBT) > 0 ? WHILE_IN_DOUBT : pause;
   }
 }

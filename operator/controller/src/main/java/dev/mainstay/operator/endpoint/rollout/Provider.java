@@ -43,12 +43,12 @@ public interface Provider {
   }
 
   /** Whether it can do what the spec asks for. */
-  default Verdict mayServe(Snapshot seen) {
+  default Verdict mayServe(Snapshot snapshot) {
     return new Verdict.Allow();
   }
 
   /** By node, the configuration that its agent reads. */
-  Map<String, String> texts(Snapshot seen, EndpointPlan plan);
+  Map<String, String> texts(Snapshot snapshot, EndpointPlan plan);
 
   /** The DaemonSets that only this provider has. {@code texts}: of {@link #texts}. */
   default Map<Component, Workload> workloads(
@@ -60,14 +60,15 @@ public interface Provider {
    * Components whose pods have the virtual IPs, with the nodes on which they run. A node hands its
    * addresses over before such a pod is replaced.
    */
-  Map<Component, Set<String>> holding(Snapshot seen, EndpointPlan plan, Map<String, String> texts);
+  Map<Component, Set<String>> holding(
+      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts);
 
   /**
    * A step that gives an address back to its clients, where the program does not do that by itself.
    * It comes before the steps of a roll-out.
    */
   default Optional<Step> repair(
-      Snapshot seen, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+      Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     return Optional.empty();
   }
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Makes a {@link RolloutState} from the snapshot. */
 final class RolloutStates {
-  private final Snapshot seen;
+  private final Snapshot snapshot;
   private final Map<Component, String> templates;
   private final Rendering rendering;
   private final Fitness fitness;
@@ -36,16 +36,16 @@ final class RolloutStates {
   private final Holders movable;
 
   RolloutStates(
-      Snapshot seen,
+      Snapshot snapshot,
       Map<Component, String> templates,
       Rendering rendering,
       Fitness fitness,
       Map<Component, Set<String>> holding,
       NetworkFaults faults) {
-    this.served = faults.served(seen.holders());
-    this.movable = faults.movable(seen.holders());
+    this.served = faults.served(snapshot.holders());
+    this.movable = faults.movable(snapshot.holders());
     this.holding = holding;
-    this.seen = seen;
+    this.snapshot = snapshot;
     this.templates = templates;
     this.rendering = rendering;
     this.fitness = fitness;
@@ -66,7 +66,7 @@ final class RolloutStates {
         templates,
         damaged,
         // A new address has no holder before its configuration is written.
-        movable.doubt(seen::isConfigured).map(Line::message).orElse(""),
+        movable.doubt(snapshot::isConfigured).map(Line::message).orElse(""),
         movable.contested(),
         owned(),
         rendering.nodes());
@@ -79,15 +79,15 @@ final class RolloutStates {
       Map<IpAddress, Set<String>> contested,
       Map<IpAddress, List<String>> owned,
       Map<String, String> wantedConfigs) {
-    List<RolloutState.Pod> pods = seen.pods().stream().flatMap(this::pod).toList();
+    List<RolloutState.Pod> pods = snapshot.pods().stream().flatMap(this::pod).toList();
     Map<String, RolloutState.Node> nodes = new HashMap<>();
-    seen.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
+    snapshot.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
     return new RolloutState(
-        "ControlPlaneEndpoint " + seen.name(),
+        "ControlPlaneEndpoint " + snapshot.name(),
         wantedTemplates,
         liveTemplates(),
         damaged,
-        seen.refusals(),
+        snapshot.refusals(),
         pods,
         nodes,
         movable.nodes(),
@@ -97,7 +97,7 @@ final class RolloutStates {
         owned,
         managed(),
         wantedConfigs,
-        seen.nodeConfigs(),
+        snapshot.nodeConfigs(),
         holding);
   }
 
@@ -107,11 +107,11 @@ final class RolloutStates {
    */
   private Map<IpAddress, List<String>> owned() {
     Map<IpAddress, List<String>> owned = new HashMap<>();
-    if (seen.former().kubeVip() != null || seen.runsFurther()) {
+    if (snapshot.former().kubeVip() != null || snapshot.runsFurther()) {
       return owned;
     }
     for (HolderViews views : served.views()) {
-      Set<String> nodes = seen.former().of(views.address());
+      Set<String> nodes = snapshot.former().of(views.address());
       if (!nodes.isEmpty() && views.claims().isEmpty()) {
         String answers = views.holder().orElse("");
         owned.put(
@@ -123,18 +123,19 @@ final class RolloutStates {
   }
 
   private String managed() {
-    String node = seen.former().kubeVip();
+    String node = snapshot.former().kubeVip();
     return node == null
         ? ""
         : ("ControlPlaneEndpoint %s: kube-vip on node %s has the virtual IP. keepalived is ready on"
                 + " the nodes, and takes it as soon as kube-vip has stopped on all of them:"
                 + " docs/from-kube-vip.md has the commands.")
-            .formatted(seen.name(), node);
+            .formatted(snapshot.name(), node);
   }
 
   private Map<Component, String> liveTemplates() {
     Map<Component, String> live = new TreeMap<>();
-    seen.daemonSets()
+    snapshot
+        .daemonSets()
         .forEach(
             (component, set) -> {
               Map<String, String> marks =
@@ -146,9 +147,9 @@ final class RolloutStates {
   }
 
   private RolloutState.Node node(String name, Node node, List<RolloutState.Pod> pods) {
-    NodeSight sight = seen.view().nodes().get(name);
+    NodeSight sight = snapshot.view().nodes().get(name);
     Optional<NodeReport.Config> config =
-        Optional.ofNullable(sight).flatMap(s -> s.fresh(seen.now())).map(NodeReport::config);
+        Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now())).map(NodeReport::config);
     Set<Component> overdue = new TreeSet<>();
     for (Component component : templates.keySet()) {
       boolean proven =
@@ -157,7 +158,8 @@ final class RolloutStates {
                   p -> p.component().equals(component) && p.node().equals(name) && !p.deleting())
               .anyMatch(RolloutState.Pod::proven);
       boolean expected = RolloutState.runsOn(name, component, holding);
-      boolean out = expected && seen.daemonSets().containsKey(component) && node.ready() && !proven;
+      boolean out =
+          expected && snapshot.daemonSets().containsKey(component) && node.ready() && !proven;
       if (fitness.overdue(name, component, out)) {
         overdue.add(component);
       }
@@ -191,7 +193,7 @@ final class RolloutStates {
                   doubt,
                   component.balances()
                       && RunningConfig.hasOnlyOtherServers(
-                          pod, seen.configMaps(), rendering.loadBalancer()));
+                          pod, snapshot.configMaps(), rendering.loadBalancer()));
             });
   }
 }

@@ -37,37 +37,41 @@ public record ServiceWish(
    * @param operatorPort port on which the operator's replicas look for API servers
    */
   public static ServiceWish of(
-      Snapshot seen, Family family, boolean removing, String oldest, int operatorPort) {
+      Snapshot snapshot, Family family, boolean removing, String oldest, int operatorPort) {
     List<IpAddress> first =
-        seen.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
-    int apiPort = seen.cluster().apiPort();
+        snapshot.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
+    int apiPort = snapshot.cluster().apiPort();
     Optional<Line> refusal = Optional.empty();
-    if (!oldest.equals(seen.name())) {
-      refusal = Optional.of(ServiceTexts.taken(seen.name(), oldest));
+    if (!oldest.equals(snapshot.name())) {
+      refusal = Optional.of(ServiceTexts.taken(snapshot.name(), oldest));
     } else if (first.isEmpty()) {
-      refusal = Optional.of(ServiceTexts.otherFamily(seen.name(), family));
+      refusal = Optional.of(ServiceTexts.otherFamily(snapshot.name(), family));
     } else if (operatorPort != apiPort) {
-      refusal = Optional.of(ServiceTexts.operatorNeedsService(seen.name(), operatorPort, apiPort));
+      refusal =
+          Optional.of(ServiceTexts.operatorNeedsService(snapshot.name(), operatorPort, apiPort));
     }
     return new ServiceWish(
-        seen.name(),
-        seen.spec().servesKubernetesService() && !removing,
+        snapshot.name(),
+        snapshot.spec().servesKubernetesService() && !removing,
         refusal,
-        new Destination(first, seen.spec().port()),
-        first.stream().anyMatch(address -> answers(seen, address)),
-        new Destination(apiServers(seen.nodes().values(), family, seen.backendsDown()), apiPort),
-        removing ? List.of() : seen.addresses());
+        new Destination(first, snapshot.spec().port()),
+        first.stream().anyMatch(address -> answers(snapshot, address)),
+        new Destination(
+            apiServers(snapshot.nodes().values(), family, snapshot.backendsDown()), apiPort),
+        removing ? List.of() : snapshot.addresses());
   }
 
-  private static boolean answers(Snapshot seen, IpAddress address) {
-    if (!seen.isConfigured(address) || seen.backendsUp() == 0) {
+  private static boolean answers(Snapshot snapshot, IpAddress address) {
+    if (!snapshot.isConfigured(address) || snapshot.backendsUp() == 0) {
       return false;
     }
-    if (seen.spec().routed()) {
-      return !seen.announcing().getOrDefault(address, Set.of()).isEmpty();
+    if (snapshot.spec().routed()) {
+      return !snapshot.announcing().getOrDefault(address, Set.of()).isEmpty();
     }
-    var answer = seen.holders().answers().get(address);
-    return answer != null && answer.answering() && !seen.holders().oneSided().containsKey(address);
+    var answer = snapshot.holders().answers().get(address);
+    return answer != null
+        && answer.answering()
+        && !snapshot.holders().oneSided().containsKey(address);
   }
 
   /**

@@ -98,11 +98,11 @@ class GathererTest {
             node("both", Optional.of(VIP), "2001:db8::1"),
             node("six", Optional.empty(), "2001:db8::2"),
             node("new", Optional.empty(), "new.example.com"));
-    Set<String> told = new TreeSet<>();
+    Set<String> logged = new TreeSet<>();
 
     // Then
-    assertThat(Gatherer.newlyIpv6Only(nodes, told)).containsExactly("six");
-    assertThat(Gatherer.newlyIpv6Only(nodes, told)).isEmpty();
+    assertThat(Gatherer.newlyIpv6Only(nodes, logged)).containsExactly("six");
+    assertThat(Gatherer.newlyIpv6Only(nodes, logged)).isEmpty();
   }
 
   private static Node node(String name, Optional<IpAddress> internalIp, String address) {

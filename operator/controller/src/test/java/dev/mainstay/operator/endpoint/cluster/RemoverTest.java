@@ -44,7 +44,7 @@ class RemoverTest {
       var remover = new Remover(client, "mainstay-system", events, applier);
 
       // Then
-      assertThat(remover.step(seen, new RemovalMemory(() -> 0), Plans.settings(), provider))
+      assertThat(remover.removeNext(seen, new RemovalMemory(() -> 0), Plans.settings(), provider))
           .hasValueSatisfying(message -> assertThat(message).contains(NamedServer.KUBEADM));
     }
   }

@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.observe.AddressProbe;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -51,7 +51,7 @@ class AddressConflictsTest {
               case "known" -> Map.of(VIP, AddressProbe.Use.by("52:54:00:12:34:56"));
               default -> Map.of(VIP, AddressProbe.Use.by(null));
             };
-    SnapshotBuilder snapshot = snapshot().surroundings(found(uses));
+    SnapshotBuilder snapshot = snapshot().findings(found(uses));
     if (ours) {
       snapshot.served(VIP);
     }
@@ -215,15 +215,15 @@ class AddressConflictsTest {
   }
 
   private static SnapshotBuilder inUseBy(String hardwareAddress) {
-    return snapshot().surroundings(found(Map.of(VIP, AddressProbe.Use.by(hardwareAddress))));
+    return snapshot().findings(found(Map.of(VIP, AddressProbe.Use.by(hardwareAddress))));
   }
 
   private static Verdict verdict(SnapshotBuilder snapshot) {
     return AddressConflicts.nobodyHasNewOnes(snapshot.build());
   }
 
-  private static Surroundings.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
-    return new Surroundings.Findings(
+  private static BackgroundLookups.Findings found(Map<IpAddress, AddressProbe.Use> uses) {
+    return new BackgroundLookups.Findings(
         Map.of(),
         Map.of(),
         Map.of(),

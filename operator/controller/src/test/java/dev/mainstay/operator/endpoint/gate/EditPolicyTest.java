@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -117,8 +117,8 @@ class EditPolicyTest {
     var resolved = Map.of("second.example", Set.of(SECOND));
     SnapshotBuilder snapshot =
         snapshot("", served ? BOTH : Set.of(FIRST))
-            .surroundings(
-                new Surroundings.Findings(
+            .findings(
+                new BackgroundLookups.Findings(
                     Map.of(),
                     Map.of(),
                     resolved,

@@ -109,8 +109,8 @@ class CertificateWatchTest {
   @Test
   void leaderAsksAtOnceWhenASilentServerIsBack() {
     // Given a clock that stands still
-    var surroundings =
-        new Surroundings(
+    var lookups =
+        new BackgroundLookups(
             Runnable::run,
             () -> 0,
             watch,
@@ -118,14 +118,14 @@ class CertificateWatchTest {
             Optional::empty,
             endpoint -> {});
     answering = false;
-    surroundings.look("main", question());
+    lookups.latest("main", question());
     answering = true;
     nextAnswer();
     rounds.set(0);
 
     // When
-    surroundings.look("main", question());
-    surroundings.look("main", question());
+    lookups.latest("main", question());
+    lookups.latest("main", question());
 
     // Then
     assertThat(rounds).hasValue(1);
@@ -160,24 +160,24 @@ class CertificateWatchTest {
   @Test
   void replicaThatLeadsAgainKnowsOfARenewalInBetween() throws Exception {
     // Given
-    var surroundings =
-        new Surroundings(
+    var lookups =
+        new BackgroundLookups(
             Runnable::run,
             nanos::get,
             watch,
             () -> ComponentHealth.NONE,
             Optional::empty,
             endpoint -> {});
-    surroundings.look("main", question());
+    lookups.latest("main", question());
     TestTls.show(tls, "server");
     Instant renewed = nextAnswer();
 
     // When, then
-    assertThat(surroundings.look("main", question()).dates().notAfter("cp-1")).contains(renewed);
+    assertThat(lookups.latest("main", question()).dates().notAfter("cp-1")).contains(renewed);
   }
 
-  private Surroundings.Question question() {
-    return new Surroundings.Question(
+  private BackgroundLookups.Question question() {
+    return new BackgroundLookups.Question(
         NODES, server.getLocalPort(), Set.of(), Set.of(), 8443, Set.of());
   }
 

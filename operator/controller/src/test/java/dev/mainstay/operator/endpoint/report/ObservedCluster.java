@@ -11,11 +11,11 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
-import dev.mainstay.operator.endpoint.observe.Surroundings;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
@@ -270,8 +270,8 @@ final class ObservedCluster {
     String named = holders.isEmpty() ? null : holders.getLast();
     snapshot
         .answer(VIP, new AddressView(named, downSince == null, NOW, downSince))
-        .surroundings(
-            new Surroundings.Findings(
+        .findings(
+            new BackgroundLookups.Findings(
                 certificates,
                 Map.of(),
                 Map.of(),

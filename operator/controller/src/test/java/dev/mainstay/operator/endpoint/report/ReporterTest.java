@@ -17,7 +17,7 @@ import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
-import dev.mainstay.operator.endpoint.observe.Surroundings.Findings;
+import dev.mainstay.operator.endpoint.observe.BackgroundLookups.Findings;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Reporter.ReportMemory;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
@@ -229,7 +229,7 @@ class ReporterTest {
             .node("cp-1", ip("192.0.2.11"), false)
             .status(before)
             .at(time)
-            .surroundings(
+            .findings(
                 new Findings(
                     Map.of(),
                     Map.of(),

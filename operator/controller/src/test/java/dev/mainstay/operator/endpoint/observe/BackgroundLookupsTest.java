@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests when Surroundings asks again. The question is empty, so no host is contacted. */
-class SurroundingsTest {
+/** Tests when BackgroundLookups asks again. The question is empty, so no host is contacted. */
+class BackgroundLookupsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicInteger questions = new AtomicInteger();
-  private final Surroundings surroundings =
-      new Surroundings(
+  private final BackgroundLookups lookups =
+      new BackgroundLookups(
           task -> {
             questions.incrementAndGet();
             task.run();
@@ -34,12 +34,13 @@ class SurroundingsTest {
   @CsvSource({"54, 1", "59, 2"})
   void findingsAreRefreshedAfterOneMinute(int seconds, int wanted) {
     // Given
-    var question = new Surroundings.Question(Map.of(), 6443, Set.of(), Set.of(), 8443, Set.of());
-    surroundings.look("main", question);
+    var question =
+        new BackgroundLookups.Question(Map.of(), 6443, Set.of(), Set.of(), 8443, Set.of());
+    lookups.latest("main", question);
 
     // When
     nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
-    surroundings.look("main", question);
+    lookups.latest("main", question);
 
     // Then
     assertThat(questions).hasValue(wanted);

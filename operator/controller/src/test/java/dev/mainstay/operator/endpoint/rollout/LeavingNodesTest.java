@@ -16,9 +16,9 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LeaversTest {
+class LeavingNodesTest {
   private long nanos;
-  private final Leavers leaving = new Leavers(() -> nanos);
+  private final LeavingNodes leaving = new LeavingNodes(() -> nanos);
 
   /** cp-2 has lost its label and its configuration. The Node of cp-3 was deleted. */
   @ParameterizedTest(name = "agent: {0}, after {1} s: {2}")
@@ -37,16 +37,16 @@ class LeaversTest {
             .otherNode("cp-2", "192.0.2.12")
             .daemonSet(Component.VIP, NodeAgent.daemonSet(settings("cp-1", "cp-2", "cp-3")))
             .build();
-    Leavers.Agents agents =
+    LeavingNodes.Agents agents =
         (address, port) ->
             (address + ":" + port).equals("192.0.2.12:9444") ? report(agent) : Optional.empty();
-    leaving.kept(settings("cp-1"), seen, agents);
+    leaving.keepPods(settings("cp-1"), seen, agents);
 
     // When
     nanos += Duration.ofSeconds(seconds).toNanos();
 
     // Then
-    assertThat(leaving.kept(settings("cp-1"), seen, agents))
+    assertThat(leaving.keepPods(settings("cp-1"), seen, agents))
         .isEqualTo(stay ? settings("cp-1", "cp-2") : settings("cp-1"));
   }
 

@@ -21,14 +21,14 @@ import java.util.function.LongSupplier;
  * does so some seconds after its configuration is gone. Nobody else removes its nftables rules, or
  * an address that was announced by BGP.
  */
-public final class Leavers {
+public final class LeavingNodes {
   /** The agent needs about five seconds. One that does not answer must not keep its node. */
   static final Duration LIMIT = Duration.ofSeconds(30);
 
   /** Nodes whose configuration is gone, and that still have their pods. */
   private final Stopwatch<String> ending;
 
-  public Leavers(LongSupplier nanos) {
+  public LeavingNodes(LongSupplier nanos) {
     this.ending = new Stopwatch<>(nanos);
   }
 
@@ -39,14 +39,14 @@ public final class Leavers {
   }
 
   /** The same settings, with pods on the nodes that have not finished leaving. */
-  public ChildSettings kept(ChildSettings settings, Snapshot seen, Agents agents) {
-    Set<String> leaving = new TreeSet<>(seated(seen));
+  public ChildSettings keepPods(ChildSettings settings, Snapshot snapshot, Agents agents) {
+    Set<String> leaving = new TreeSet<>(seated(snapshot));
     leaving.removeAll(settings.seated());
-    leaving.removeAll(seen.nodes().keySet());
+    leaving.removeAll(snapshot.nodes().keySet());
     ending.retain(leaving);
     int port = new PortSlot(settings.slot()).statusPort();
     return settings.alsoSeated(
-        seen.cluster().nodes().stream()
+        snapshot.cluster().nodes().stream()
             .filter(node -> leaving.contains(node.name()) && node.ready())
             .filter(node -> ending.time(node.name(), true).compareTo(LIMIT) < 0)
             .filter(node -> !hasEnded(node.internalIp().flatMap(ip -> agents.ask(ip, port))))
@@ -55,8 +55,8 @@ public final class Leavers {
   }
 
   /** Nodes that have an agent because its DaemonSet names them. */
-  private static List<String> seated(Snapshot seen) {
-    return Optional.ofNullable(seen.daemonSets().get(Component.VIP))
+  private static List<String> seated(Snapshot snapshot) {
+    return Optional.ofNullable(snapshot.daemonSets().get(Component.VIP))
         .map(set -> Labels.annotation(set, Labels.SEATED))
         .map(names -> List.of(names.split(",", -1)))
         .orElse(List.of());

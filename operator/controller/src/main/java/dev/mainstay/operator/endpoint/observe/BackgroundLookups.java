@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Finds facts that rarely change and take long to query: certificates, DNS names, other owners of
  * an address. It asks in the background, and returns the last answer at once.
  */
-public final class Surroundings {
+public final class BackgroundLookups {
   /** Every second reconcile at rest, so once a minute. */
   private static final Duration AT_REST = Duration.ofSeconds(55);
 
@@ -42,13 +42,13 @@ public final class Surroundings {
   private final Map<String, Asked> byEndpoint = new HashMap<>();
 
   /**
-   * Creates an instance. It queries nothing before {@link #look} is called.
+   * Creates an instance. It queries nothing before {@link #latest} is called.
    *
    * @param threads one virtual thread per task
    * @param nanos monotonic nanoseconds, because a clock that is set back must not delay a question
    * @param onChange gets the name of a resource about which something new was found
    */
-  public Surroundings(
+  public BackgroundLookups(
       Executor threads,
       LongSupplier nanos,
       CertificateWatch certificates,
@@ -140,7 +140,7 @@ public final class Surroundings {
    * The newest findings; starts a new query in the background if they are old or belong to another
    * question.
    */
-  public synchronized Findings look(String endpoint, Question question) {
+  public synchronized Findings latest(String endpoint, Question question) {
     Asked last = byEndpoint.getOrDefault(endpoint, new Asked(question, null, false, Findings.NONE));
     Long at = last.at();
     Duration age = at == null ? AT_REST : Duration.ofNanos(nanos.getAsLong() - at);
