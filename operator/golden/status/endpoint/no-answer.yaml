@@ -105,7 +105,8 @@ conditions:
 - type: "HolderUnique"
   status: "False"
   reason: "NoHolder"
-  message: "No node has virtual IP 192.0.2.100."
+  message: "No node is known to hold virtual IP 192.0.2.100. A node whose agent does\
+    \ not report may still hold it."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Paused"
@@ -136,7 +137,7 @@ conditions:
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"
-  message: "The operator can go on by itself."
+  message: "No manual action is needed."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "TokensAccepted"

@@ -99,15 +99,15 @@ conditions:
 - type: "ConfigurationApplied"
   status: "True"
   reason: "RolledOut"
-  message: "Every node that reports runs it; cp-3 does not report."
+  message: "Every node that reports has the newest configuration; cp-3 does not report."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "FaultTolerant"
   status: "False"
   reason: "NoNodeToSpare"
   message: "2 of 3 nodes can hold the address and 3 of 3 API servers answer; only\
-    \ 2 of 3 nodes report, and none of them may fail now. If the others are down,\
-    \ stacked etcd would lose its quorum."
+    \ 2 of 3 nodes report, and no further failure can be tolerated. If the others\
+    \ are down, stacked etcd would lose its quorum."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "HolderUnique"
@@ -144,7 +144,7 @@ conditions:
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"
-  message: "The operator can go on by itself."
+  message: "No manual action is needed."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "TokensAccepted"

@@ -119,8 +119,8 @@ conditions:
 - type: "Paused"
   status: "True"
   reason: "PausedByUser"
-  message: "spec.paused is true: the operator changes no data plane. Addresses still\
-    \ move."
+  message: "spec.paused is true: the operator does not change the data plane. Failover\
+    \ still works."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Ready"
@@ -145,7 +145,7 @@ conditions:
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"
-  message: "The operator can go on by itself."
+  message: "No manual action is needed."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "TokensAccepted"

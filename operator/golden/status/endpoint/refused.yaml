@@ -106,7 +106,8 @@ conditions:
 - type: "HolderUnique"
   status: "False"
   reason: "NoHolder"
-  message: "No node has virtual IP 192.0.2.100."
+  message: "No node is known to hold virtual IP 192.0.2.100. A node whose agent does\
+    \ not report may still hold it."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "Paused"

@@ -144,7 +144,7 @@ conditions:
 - type: "Stalled"
   status: "False"
   reason: "NotStalled"
-  message: "The operator can go on by itself."
+  message: "No manual action is needed."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "TokensAccepted"

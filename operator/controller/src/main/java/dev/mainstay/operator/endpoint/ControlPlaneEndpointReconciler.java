@@ -417,7 +417,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
                     .normal(
                         snapshot.endpoint(),
                         EndpointReason.ADOPTED,
-                        "virtual IP %s is on node %s already; keepalived takes it over there."
+                        "Virtual IP %s is already on node %s; keepalived takes it over there."
                             .formatted(address, node)));
   }
 
@@ -426,8 +426,10 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         EndpointReason.ROLLING,
         "ControlPlaneEndpoint %1$s: ControlPlaneEndpoint %2$s has taken the same ports or VRRP router id"
                 .formatted(name, other)
-            + " at the same moment; the next look gives others. If this lasts, the ConfigMaps"
-            + " mainstay-%1$s-vip and mainstay-%2$s-vip have the same: delete one of the two"
+            + " at the same time. The operator will allocate different ones. If this"
+            + " persists, the ConfigMaps"
+            + (" mainstay-%1$s-vip and mainstay-%2$s-vip contain the same allocation: delete"
+                    + " one of the two")
                 .formatted(name, other)
             + " resources with its ConfigMap, and apply it again.");
   }

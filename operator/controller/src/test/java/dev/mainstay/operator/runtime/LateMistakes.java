@@ -30,7 +30,8 @@ final class LateMistakes {
           Mistake.ofSpec(
               EndpointReason.CHANGE_WOULD_INTERRUPT,
               "'port': 8444",
-              "served on port 8443, which its clients would lose. What runs goes on. Set the field",
+              "served on port 8443, which its clients would lose. The data plane keeps"
+                  + " running unchanged. Revert the field",
               "'port': 8443"),
           new Mistake(
               EndpointReason.CLUSTER_NEEDS_ADDRESS, "Put the address back", LateMistakes::typo),

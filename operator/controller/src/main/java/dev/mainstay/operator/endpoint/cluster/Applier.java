@@ -97,7 +97,7 @@ public final class Applier {
         if (!r.component().balances()) {
           moves.recordReplacement(r.node(), snapshot.now());
         }
-        log(snapshot, r.node(), "pod %s deleted, its replacement takes the new template", r.pod());
+        log(snapshot, r.node(), "pod %s deleted, its replacement uses the new template", r.pod());
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
       case Step.WriteConfig w -> {
@@ -110,7 +110,7 @@ public final class Applier {
       case Step.RemoveConfig r -> {
         Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
         files.remove(r.node());
-        log(snapshot, r.node(), "keepalived configuration taken away%s", "");
+        log(snapshot, r.node(), "keepalived configuration removed%s", "");
         String key = ConfigMaps.vipKey(r.node());
         applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation)))
             .ifPresent(
@@ -152,7 +152,7 @@ public final class Applier {
     for (String name : OldConfigs.of(snapshot, wanted.values())) {
       LOG.atInfo()
           .addKeyValue("name", snapshot.name())
-          .log("configuration {} deleted, no pod and no template names it", name);
+          .log("configuration {} deleted, no pod or template references it", name);
       client.configMaps().inNamespace(namespace).withName(name).delete();
     }
   }
@@ -189,7 +189,9 @@ public final class Applier {
       }
       LOG.atInfo()
           .addKeyValue("name", snapshot.name())
-          .log("keepalived's configurations changed since they were read; the next look decides");
+          .log(
+              "keepalived's configurations changed since they were read; retrying in the"
+                  + " next reconciliation");
       return Optional.empty();
     }
   }

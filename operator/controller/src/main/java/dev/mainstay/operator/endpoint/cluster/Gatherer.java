@@ -121,9 +121,9 @@ public final class Gatherer {
           .addKeyValue("name", name)
           .addKeyValue("node", node)
           .log(
-              "the Node has IPv6 addresses but no IPv4 InternalIP, and spec.virtualIPs has only"
-                  + " IPv4: it gets no virtual IP and is no backend. Add an IPv4 address to its"
-                  + " kubelet's --node-ip, or use an IPv6 virtual IP");
+              "the Node has IPv6 addresses but no IPv4 InternalIP, and spec.virtualIPs has"
+                  + " only IPv4: it gets no virtual IP and is not used as a backend. Add an IPv4"
+                  + " address to its kubelet's --node-ip, or use an IPv6 virtual IP");
     }
     return snapshot;
   }

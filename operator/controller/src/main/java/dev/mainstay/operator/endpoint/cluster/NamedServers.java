@@ -66,7 +66,7 @@ public final class NamedServers {
         if (readAt.isEmpty() && e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
           throw e; // a removal would take the address away from a cluster that uses it
         }
-        LOG.warn("which API server the cluster's ConfigMaps name cannot be read", e);
+        LOG.warn("cannot read the API server address from the cluster's ConfigMaps", e);
       }
       readAt = Optional.of(time);
     }

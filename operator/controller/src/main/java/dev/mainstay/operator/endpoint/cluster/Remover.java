@@ -114,7 +114,7 @@ public record Remover(
     }
     if (endpoint.getSpec().paused()) {
       return Optional.of(
-          "spec.paused is true, so nothing is taken away. Set it to false to go on, or"
+          "spec.paused is true, so nothing is removed. Set it to false to continue, or"
               + " spec.deletionPolicy to Orphan to leave everything as it is.");
     }
     // The time limit starts when this process first sees the deletion.
@@ -123,14 +123,13 @@ public record Remover(
     if (age.compareTo(Removal.HEARING_LIMIT) < 0
         && !ClusterUse.isResolved(snapshot.cluster().servers(), snapshot.findings().resolved())) {
       return Optional.of(
-          "Removing: the server that ConfigMap %s names is being resolved."
-              .formatted(NamedServer.KUBEADM));
+          "Removing: resolving the server name in ConfigMap %s.".formatted(NamedServer.KUBEADM));
     }
     if (!kept(snapshot).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
-          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and %s would take it"
-                  + " away from the cluster. Set spec.deletionPolicy to Orphan, or let the cluster"
-                  + " use another server first.")
+          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and %s would"
+                  + " remove that address. Set spec.deletionPolicy to Orphan, or point the"
+                  + " cluster at another server first.")
               .formatted(
                   NamedServer.KUBEADM, IpAddress.join(", ", kept(snapshot)), running.name()));
     }
@@ -144,16 +143,16 @@ public record Remover(
         memory.kept = kept(snapshot);
         removeConfigs(snapshot, settings, s.nodes(), s.mayKeep() ? kept(snapshot) : Set.of());
         yield Optional.of(
-            "Removing: keepalived of %s is told to stop.".formatted(String.join(", ", s.nodes())));
+            "Removing: stopping keepalived on %s.".formatted(String.join(", ", s.nodes())));
       }
       case Removal.Action.DeleteDaemonSets d -> {
         d.components().forEach(c -> applier.delete(snapshot, c));
-        yield Optional.of("Removing: the pods are told to end.");
+        yield Optional.of("Removing: deleting the pods.");
       }
       case Removal.Action.DeleteConfigMaps d -> {
         d.names()
             .forEach(name -> client.configMaps().inNamespace(namespace).withName(name).delete());
-        yield Optional.of("Removing: the configuration is deleted.");
+        yield Optional.of("Removing: deleting the configuration.");
       }
       case Removal.Action.Wait w -> Optional.of(w.message());
       case Removal.Action.Release r -> {
@@ -167,7 +166,7 @@ public record Remover(
       Snapshot snapshot, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
     Map<String, String> left = new TreeMap<>(snapshot.nodeConfigs());
     left.keySet().removeAll(nodes);
-    log(snapshot, "keepalived is told to stop on " + String.join(", ", nodes));
+    log(snapshot, "stopping keepalived on " + String.join(", ", nodes));
     applier.apply(
         ConfigMaps.vipOnRemoval(settings, left, applier.text(snapshot.allocation()), kept));
     nodes.forEach(node -> applier.nudge(snapshot, node));
@@ -190,7 +189,7 @@ public record Remover(
       events.normal(
           endpoint,
           EndpointReason.ADDRESS_KEPT,
-          ("data plane removed. Virtual IP %s stays on node %s as an ordinary address, because"
+          ("Data plane removed. Virtual IP %s stays on node %s as an ordinary address, because"
                   + " ConfigMap %s names it; that node's API server answers there. A reboot of the"
                   + " node removes it.")
               .formatted(
@@ -201,14 +200,14 @@ public record Remover(
       events.normal(
           endpoint,
           EndpointReason.REMOVED,
-          "data plane removed; no node has an address of it any more.");
+          "Data plane removed; none of its virtual IPs remains on a node.");
     } else {
       events.warning(
           endpoint,
           EndpointReason.LEFT_BEHIND,
-          ("data plane removed, but nobody saw %s give the address back. When such a node is"
-                  + " back, look with: ip -o addr show | grep ':ms%d'; what is found there goes"
-                  + " with ip addr del.%s")
+          ("Data plane removed, but it is not confirmed that %s released the virtual IP."
+                  + " When such a node is back, check with: ip -o addr show | grep ':ms%d';"
+                  + " remove any address found with ip addr del.%s")
               .formatted(
                   String.join(", ", unconfirmed),
                   snapshot.allocation().slot(),

@@ -163,7 +163,7 @@ public final class ServiceKeeper {
 
   private static Line notRead(KubernetesClientException e) {
     return Line.unknown(
-        "The addresses of Service default/kubernetes were not read: " + RootCause.of(e));
+        "The addresses of Service default/kubernetes could not be read: " + RootCause.of(e));
   }
 
   private Duration since(long time) {

@@ -97,7 +97,7 @@ public record ServiceStore(KubernetesClient client, String namespace) {
         // The slice comes first, because kube-proxy reads only slices.
         ServerSideApply.apply(client, slice(Slice.MAIN, owner, w.to(), w.virtual()));
         ServerSideApply.apply(client, endpoints(w.to()));
-        log(owner, "Service default/kubernetes now leads to " + w.to().text());
+        log(owner, "Service default/kubernetes now points to " + w.to().text());
       }
       case ServiceWrite.Mark _ ->
           slice(Slice.MAIN)
@@ -107,7 +107,7 @@ public record ServiceStore(KubernetesClient client, String namespace) {
                       Map.of("metadata", Map.of("labels", Map.of(Labels.ENDPOINT, owner)))));
       case ServiceWrite.Bridge w -> {
         ServerSideApply.apply(client, slice(Slice.BRIDGE, owner, w.to(), true));
-        log(owner, "Service default/kubernetes now also leads to " + w.to().text());
+        log(owner, "Service default/kubernetes now also points to " + w.to().text());
       }
       case ServiceWrite.DropBridge _ -> slice(Slice.BRIDGE).delete();
     }

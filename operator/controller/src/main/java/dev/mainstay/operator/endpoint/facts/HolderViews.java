@@ -117,7 +117,8 @@ public record HolderViews(
         (observer, holder) -> byHolder.computeIfAbsent(holder, h -> new TreeSet<>()).add(observer));
     byHolder.forEach(
         (holder, observers) ->
-            parts.add("%s answers on it to %s".formatted(holder, String.join(" and ", observers))));
+            parts.add(
+                "%s answers probes from %s".formatted(holder, String.join(" and ", observers))));
     return String.join(", ", parts);
   }
 

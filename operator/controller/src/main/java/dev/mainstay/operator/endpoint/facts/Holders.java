@@ -273,7 +273,9 @@ public record Holders(
         ? new Line(
             Truth.FALSE,
             EndpointReason.NO_HOLDER,
-            "No node has virtual IP %s.".formatted(view.address()))
+            ("No node is known to hold virtual IP %s. A node whose agent does not report"
+                    + " may still hold it.")
+                .formatted(view.address()))
         : new Line(
             Truth.FALSE,
             EndpointReason.VIEWS_DISAGREE,

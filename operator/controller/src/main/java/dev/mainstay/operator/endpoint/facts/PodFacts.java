@@ -86,7 +86,7 @@ public final class PodFacts {
 
   private static String lastWords(ContainerState state) {
     String words = text(state.getTerminated().getMessage());
-    return "ended with code %d%s".formatted(code(state), words.isEmpty() ? "" : ", " + words);
+    return "exited with code %d%s".formatted(code(state), words.isEmpty() ? "" : ", " + words);
   }
 
   /**

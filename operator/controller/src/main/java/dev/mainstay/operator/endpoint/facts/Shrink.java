@@ -79,9 +79,10 @@ public record Shrink(Set<String> gone, Set<String> unconfirmed, Verdict verdict)
     String names = String.join(", ", nodes);
     return new Verdict.Hold(
         EndpointReason.LEAVER_NOT_READY,
-        "ControlPlaneEndpoint %s: spec.nodeSelector no longer matches %s, which is not Ready: nobody can"
+        ("ControlPlaneEndpoint %s: spec.nodeSelector no longer matches %s, which is"
+                    + " not Ready: the operator cannot")
                 .formatted(endpoint, names)
-            + " stop its keepalived, and left alone it would take the virtual IP. Repair %1$s, or power it"
+            + " stop its keepalived, which would otherwise take the virtual IP. Repair %1$s, or power it"
                 .formatted(names)
             + " off and delete its Node; until then nothing is changed.");
   }

@@ -37,15 +37,16 @@ public final class AddressConflicts {
       if (snapshot.served().contains(address) && !nodes.isEmpty()) {
         return new Reject(
             EndpointReason.NODE_USES_VIRTUAL_IP,
-            ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet took it"
-                    + " for the node's own. What runs goes on, nothing is changed until that ends."
-                    + " Start that kubelet with --node-ip=<the node's own address>%s%s.")
+            ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet"
+                    + " mistook it for the node's own address. The data plane keeps running"
+                    + " unchanged until this is fixed. Start that kubelet with --node-ip=<the"
+                    + " node's own address>%s%s.")
                 .formatted(
                     snapshot.name(),
                     String.join(", ", nodes),
                     field(snapshot, address),
                     snapshot.hasIpv6()
-                        ? ", on a dual-stack node one of each family with a comma between"
+                        ? ", on a dual-stack node one of each family separated by a comma"
                         : "",
                     placeOfNodeIp(snapshot.cluster().layout())));
       }
@@ -79,7 +80,7 @@ public final class AddressConflicts {
       if (use == null) {
         return new Hold(
             EndpointReason.CHECKING_ADDRESS,
-            "ControlPlaneEndpoint %s: checking whether somebody has %s already."
+            "ControlPlaneEndpoint %s: checking whether %s is already in use."
                 .formatted(snapshot.name(), field(snapshot, address)));
       }
       if (!snapshot.former().of(address).isEmpty()) {
@@ -102,8 +103,8 @@ public final class AddressConflicts {
         return new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %s: %s is in use on the network already%s, and not by"
-                    + " this resource. Take it away there (ip addr del, a kube-vip or keepalived of"
-                    + " your own, a DHCP lease), or choose a free address; this is looked at again"
+                    + " this resource. Remove it there (ip addr del, a kube-vip or keepalived of"
+                    + " your own, a DHCP lease), or choose a free address; the check is repeated"
                     + " every few seconds.")
                 .formatted(
                     snapshot.name(),
@@ -124,7 +125,7 @@ public final class AddressConflicts {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is on node %s, but also on another machine, with hardware"
-                  + " address %s. Take it away there; this is looked at again every few seconds.")
+                  + " address %s. Remove it there; the check is repeated every few seconds.")
               .formatted(
                   snapshot.name(), field(snapshot, address), String.join(", ", nodes), other));
     }
@@ -132,7 +133,7 @@ public final class AddressConflicts {
     if (kubeVip != null && runsKeepalived(snapshot)) {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
-          ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived runs already for the"
+          ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived already runs for the"
                   + " other virtual IPs, so it cannot wait until kube-vip stops. Give this address a"
                   + " ControlPlaneEndpoint of its own, or stop kube-vip on all nodes.")
               .formatted(snapshot.name(), field(snapshot, address), kubeVip));
@@ -145,7 +146,7 @@ public final class AddressConflicts {
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
                     + " Mainstay's manages it. Stop that on all nodes, on %3$s last: systemctl disable"
-                    + " --now keepalived. Mainstay then takes the address by itself.")
+                    + " --now keepalived. Mainstay then takes over the address automatically.")
                 .formatted(snapshot.name(), field(snapshot, address), String.join(", ", managed)));
   }
 
@@ -197,7 +198,8 @@ public final class AddressConflicts {
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
                 .formatted(snapshot.name(), field(snapshot, address), deleted)
-            + " behind. Delete this resource and create it with the name %s, and it takes that over without a break; or remove it: %s"
+            + (" behind. Delete this resource and create it with the name %s, and it adopts"
+                    + " that data plane without downtime; or remove it: %s")
                 .formatted(deleted, snapshot.leftovers().removal(List.of(deleted))));
   }
 

@@ -27,9 +27,10 @@ final class ClusterAddresses {
       if (use.isPresent()) {
         return new Verdict.Reject(
             EndpointReason.CLUSTER_NEEDS_ADDRESS,
-            ("%s: spec.virtualIPs no longer has %s, but %s. What runs goes on. Put the address"
-                    + " back until the cluster uses another: docs/existing-cluster.md. To remove it"
-                    + " on purpose, and cut its clients off: %s")
+            ("%s: spec.virtualIPs no longer has %s, but %s. The data plane keeps running"
+                    + " unchanged. Put the address back until the cluster uses another:"
+                    + " docs/existing-cluster.md. To remove it on purpose, and disconnect its"
+                    + " clients: %s")
                 .formatted(
                     EndpointPolicy.subject(snapshot),
                     address,

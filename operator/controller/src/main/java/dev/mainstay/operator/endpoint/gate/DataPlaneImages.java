@@ -53,7 +53,8 @@ public record DataPlaneImages(String standard, List<String> repositories, String
     }
     return new Reject(
         EndpointReason.IMAGE_NOT_ALLOWED,
-        "ControlPlaneEndpoint %s: spec.haproxyKeepalived.images.%s %s is of none of the repositories"
+        ("ControlPlaneEndpoint %s: spec.haproxyKeepalived.images.%s %s is not from one"
+                    + " of the repositories")
                 .formatted(name, field, SpecPolicy.quoted(image.get()))
             + " that the chart allows (%s). Choose a tag or digest of one of them, or add its"
                 .formatted(String.join(", ", repositories))

@@ -149,7 +149,7 @@ public final class EditPolicy {
     return unlessGivenUp(
         snapshot,
         "interface=" + left.getFirst(),
-        "%s is %s, but %s is served on %s, and would be away while it moves"
+        "%s is %s, but %s is served on %s, and would be unreachable while it moves"
             .formatted(
                 EndpointPolicy.field(snapshot, vip, "interface"),
                 vip.iface() == null ? "not set" : SpecPolicy.quoted(vip.iface()),
@@ -184,7 +184,8 @@ public final class EditPolicy {
   private static Verdict held(Snapshot snapshot, String cause, String onPurpose) {
     return new Verdict.Reject(
         EndpointReason.CHANGE_WOULD_INTERRUPT,
-        "%s: %s. What runs goes on. Set the field back. To change it on purpose: %s"
+        ("%s: %s. The data plane keeps running unchanged. Revert the field. To change"
+                + " it on purpose: %s")
             .formatted(EndpointPolicy.subject(snapshot), cause, onPurpose));
   }
 

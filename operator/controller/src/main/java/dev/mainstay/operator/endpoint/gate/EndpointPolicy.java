@@ -91,7 +91,7 @@ public final class EndpointPolicy {
           EndpointReason.NO_INTERFACE_FOR_ADDRESS,
           "%s: interface %s of node %s has no IPv4 address of the node, so the nodes cannot agree there"
                   .formatted(subject(snapshot), nic.get().name(), node.name())
-              + " who has %s. Give it one, or name another interface in %s."
+              + " on the holder of %s. Give it one, or name another interface in %s."
                   .formatted(address(snapshot, vip), field(snapshot, vip, "interface")));
     }
     if (vip.iface() != null) {
@@ -122,7 +122,7 @@ public final class EndpointPolicy {
     }
     return new Reject(
         EndpointReason.NO_INTERFACE_FOR_ADDRESS,
-        "%s: no interface of node %s has a subnet that holds %s. Choose an address of the nodes'"
+        "%s: no interface of node %s has a subnet that contains %s. Choose an address of the nodes'"
                 .formatted(subject(snapshot), node.name(), address(snapshot, vip))
             + " subnet, or name %s.".formatted(field(snapshot, vip, "interface")));
   }
@@ -136,7 +136,7 @@ public final class EndpointPolicy {
         ? new Allow()
         : new Reject(
             EndpointReason.PREFERRED_NODE_MISSING,
-            "%s: %s %s is none of the nodes that spec.nodeSelector selects"
+            "%s: %s %s is not one of the nodes that spec.nodeSelector selects"
                     .formatted(subject(snapshot), field(snapshot, vip, "preferredNode"), preferred)
                 + " (%s). Correct it, or leave it out."
                     .formatted(

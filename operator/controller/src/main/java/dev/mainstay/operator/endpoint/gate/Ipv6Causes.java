@@ -48,7 +48,8 @@ final class Ipv6Causes {
             ? NONE
             : "only temporary, tentative, deprecated or duplicate IPv6 addresses (%s)"
                 .formatted(IpAddress.join(", ", own));
-    return "interface %s of node %s has %s. VRRP needs one that stays: give it a static address, and check it with ip -6 address show dev %1$s."
+    return ("interface %s of node %s has %s. VRRP needs a stable address: give the"
+            + " interface a static address, and check it with ip -6 address show dev %1$s.")
         .formatted(nic.name(), node.name(), has);
   }
 

@@ -38,10 +38,10 @@ public final class LastBackend {
     }
     return new Verdict.Hold(
         EndpointReason.LAST_BACKEND,
-        ("ControlPlaneEndpoint %1$s: spec.nodeSelector matches no Node %2$s any more, but none of the"
-                + " API servers that stay (%3$s) answers the health check GET %4$s. HAProxy keeps that"
-                + " of %2$s until one does; repair one of them, or have %2$s back"
-                + " with its labels.")
+        ("ControlPlaneEndpoint %1$s: spec.nodeSelector no longer matches Node %2$s,"
+                + " but none of the remaining API servers (%3$s) answers the health check GET"
+                + " %4$s. HAProxy keeps the API server of %2$s until one does; repair one of"
+                + " them, or restore Node %2$s with its labels.")
             .formatted(
                 plan.endpoint(),
                 String.join(", ", leaving),

@@ -24,12 +24,12 @@ final class NodePolicy {
     if (!nowhere.isEmpty()) {
       return new Hold(
           EndpointReason.NODE_LIST_SHRANK,
-          "%s: Node %s names no %saddress of type InternalIP any more; nothing is changed until it"
+          "%s: Node %s no longer has an %saddress of type InternalIP; nothing is changed until it"
                   .formatted(
                       EndpointPolicy.subject(snapshot),
                       String.join(", ", nowhere),
                       snapshot.hasIpv6() ? "" : "IPv4 ")
-              + " does. Look at its kubelet and at the cloud controller, or delete the Node.");
+              + " does. Check its kubelet and the cloud controller, or delete the Node.");
     }
     return missing.isEmpty()
         ? new Allow()

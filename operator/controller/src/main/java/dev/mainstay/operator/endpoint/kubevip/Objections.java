@@ -57,8 +57,8 @@ final class Objections {
     String cause =
         snapshot.spec().routed()
             ? "Mainstay's BGP sessions carry only IPv4 routes"
-            : "kube-vip 1.2.1 cannot move one without a break: it waits for duplicate address detection,"
-                + " which fails while the old holder still answers";
+            : "kube-vip 1.2.1 cannot move one without downtime: it waits for duplicate"
+                + " address detection, which fails while the old holder still answers";
     return refused(
         "%s%s.address %s is an IPv6 address, but %s. Use the provider HAProxyKeepalived for it, here or in a second resource."
             .formatted(subject(snapshot), field(snapshot, vip), vip.address(), cause));
@@ -80,8 +80,8 @@ final class Objections {
             "%s%s.address %s is on node %s already, and kube-vip would remove it there before another node has"
                     .formatted(
                         subject, field(snapshot, vip), vip.address(), String.join(", ", nodes))
-                + " it. Take it away yourself when no client uses it, or choose the provider"
-                + " HAProxyKeepalived, which takes it over without a break.");
+                + " it. Remove it manually when no client uses it, or choose the provider"
+                + " HAProxyKeepalived, which takes it over without downtime.");
       }
     }
     return new Allow();

@@ -22,7 +22,7 @@ final class Versions {
             + Integer.parseInt(tag.group(3));
     if (version < 1_02_01) {
       return Optional.of(
-          "a kube-vip before v1.2.1 may hang after its election, and nobody has the address then"
+          "a kube-vip before v1.2.1 may hang after its election, and then no node holds the address"
               + " (kube-vip issue 1590)");
     }
     return version == 1_02_02

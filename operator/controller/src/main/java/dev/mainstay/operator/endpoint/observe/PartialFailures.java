@@ -107,8 +107,8 @@ public record PartialFailures(Map<String, String> evidence) {
                     node ->
                         "Partial failure: node %s %s. ".formatted(node.getKey(), node.getValue()))
                 .collect(Collectors.joining())
-        + (evidence.size() > MAX_NAMED ? "status.nodes names more. " : "")
-        + "If that lasts, check the node's firewall, link and MTU: docs/partial-failures.md.";
+        + (evidence.size() > MAX_NAMED ? "status.nodes lists further nodes. " : "")
+        + "If this persists, check the node's firewall, link and MTU: docs/partial-failures.md.";
   }
 
   /** The same for one node. */

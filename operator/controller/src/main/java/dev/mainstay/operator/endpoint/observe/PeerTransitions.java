@@ -123,7 +123,7 @@ public final class PeerTransitions {
     } catch (TimeoutException e) {
       // The reconcile goes on with the answers that are there.
     } catch (ExecutionException e) {
-      LOG.warn("another replica could not be asked", e.getCause());
+      LOG.warn("cannot query another operator replica", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

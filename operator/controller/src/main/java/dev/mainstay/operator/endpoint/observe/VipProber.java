@@ -38,7 +38,7 @@ final class VipProber implements AutoCloseable {
             onNews);
     this.clock = clock;
     this.nanos = nanos;
-    this.round = new LoopGuard("questions to " + address);
+    this.round = new LoopGuard("probes of " + address);
     // A virtual thread would need twice the CPU, because other threads wake it.
     Thread.ofPlatform().daemon().name("vip-prober").start(this::rounds);
   }

@@ -59,9 +59,10 @@ public record Numbers(
 
   /** Instructions for repairing the damaged annotation of an endpoint whose resource exists. */
   public static String repair(String endpoint, String namespace) {
-    return "Restore it from a backup, or run kubectl -n %s delete configmap %s: the nodes go on with what"
+    return ("Restore it from a backup, or run kubectl -n %s delete configmap %s: the"
+                + " nodes keep the configuration")
             .formatted(namespace, Names.vip(endpoint))
-        + " they have, and the ConfigMap is made anew from the resource's status";
+        + " they have, and the ConfigMap is recreated from the resource's status";
   }
 
   private String unknown() {
@@ -89,13 +90,13 @@ public record Numbers(
             users.add("by another program on port %d of node %s".formatted(port, node)));
     if (!leftovers.names().isEmpty()) {
       users.add(
-          "by what the deleted ControlPlaneEndpoint %s left behind, which goes with: %s"
+          "by what the deleted ControlPlaneEndpoint %s left behind, which you can remove with: %s"
               .formatted(
                   String.join(", ", leftovers.names()), leftovers.removal(leftovers.names())));
     }
     return "ControlPlaneEndpoint %s: each endpoint needs ten ports of its own, and all %d slots are in use. Add"
             .formatted(endpoint, PortSlot.COUNT)
-        + " the address to an endpoint that exists, or make room. They are used "
+        + " the address to an existing endpoint, or free a slot. They are used "
         + String.join("; ", users);
   }
 }

@@ -33,7 +33,7 @@ final class Announcement {
         ? new Line(
             Truth.TRUE,
             EndpointReason.ANSWERING,
-            "A node with a BGP session announces each virtual IP; the routers are not asked.")
+            "A node with a BGP session announces each virtual IP; the routers are not checked.")
         : new Line(
             Truth.FALSE,
             EndpointReason.NO_HOLDER,

@@ -38,16 +38,16 @@ final class AppliedConfiguration {
       return new Line(
           Truth.FALSE,
           EndpointReason.OUTDATED,
-          "Not the newest configuration on %s.".formatted(String.join("; ", differing)));
+          "The configuration is out of date on %s.".formatted(String.join("; ", differing)));
     }
     List<String> unredirected = unredirected(reports);
     if (!unredirected.isEmpty()) {
       return new Line(
           Truth.FALSE,
           EndpointReason.PORT_NOT_REDIRECTED,
-          ("The clients' port of the virtual IPs does not lead to the load balancers of %s. If such"
-                  + " a node has a virtual IP, only its own API server answers there. Remove what is"
-                  + " in the way; within a minute the node tries again.")
+          ("The client port of the virtual IPs is not redirected to the load balancers"
+                  + " of %s. If such a node has a virtual IP, only its own API server answers"
+                  + " there. Fix the cause; the node retries within a minute.")
               .formatted(String.join("; ", unredirected)));
     }
     Set<String> silent = new TreeSet<>(nodes);
@@ -57,7 +57,7 @@ final class AppliedConfiguration {
         EndpointReason.ROLLED_OUT,
         silent.isEmpty()
             ? "Every node has the newest configuration."
-            : "Every node that reports runs it; %s does not report."
+            : "Every node that reports has the newest configuration; %s does not report."
                 .formatted(String.join(", ", silent)));
   }
 

@@ -68,7 +68,7 @@ final class BackendHealth {
           refusing,
           path,
           layout,
-          "These load balancers send no token yet. Let the roll-out replace them");
+          "These load balancers send no token yet. Let the rollout replace them");
     }
     return new Line(
         Truth.FALSE,
@@ -89,9 +89,9 @@ final class BackendHealth {
         unknown,
         path,
         layout,
-        ("They get clients, but their readiness is unknown. If that lasts for two minutes, the token"
-                + " in the Secret %s is missing or refused. Delete that Secret in Mainstay's"
-                + " namespace, and let helm upgrade make it again")
+        ("They receive traffic, but their readiness is unknown. If this persists for"
+                + " two minutes, the token in the Secret %s is missing or refused. Delete that"
+                + " Secret in Mainstay's namespace, and let helm upgrade recreate it")
             .formatted(LbDaemonSet.TOKEN_SECRET));
   }
 
@@ -126,11 +126,12 @@ final class BackendHealth {
     return new Line(
         Truth.FALSE,
         EndpointReason.HEALTH_CHECK_FORBIDDEN,
-        ("The API servers of %s answer 403 to the health check GET %s, so they get clients only"
-                + " while no other is ready. A server that starts does so for a moment. If it lasts,"
-                + " allow the path by RBAC for the groups system:unauthenticated and"
-                + " system:authenticated, or set spec.healthCheck.path to one that the ClusterRole"
-                + " system:public-info-viewer allows them.")
+        ("The API servers of %s answer 403 to the health check GET %s, so they receive"
+                + " traffic only while no other is ready. This is normal for a moment while a"
+                + " server starts. If this persists, allow the path by RBAC for the groups"
+                + " system:unauthenticated and system:authenticated, or set"
+                + " spec.healthCheck.path to one that the ClusterRole system:public-info-viewer"
+                + " allows them.")
             .formatted(String.join(", ", servers), path));
   }
 
@@ -159,9 +160,10 @@ final class BackendHealth {
     return new Line(
         Truth.FALSE,
         EndpointReason.SOME_DO_NOT_ANSWER,
-        ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s. The last health"
-                + " checks of another node reached all. The holder is the first to notice a"
-                + " server that has stopped. If this lasts for a minute, look at the network from %s to them.")
+        ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s."
+                + " The last health checks of another node reached all. The holder is the first"
+                + " to notice a server that has stopped. If this persists for a minute, check"
+                + " the network from %s to them.")
             .formatted(node, report.backendsUp(), up, down, node));
   }
 
@@ -175,9 +177,9 @@ final class BackendHealth {
         away.stream()
             .map(b -> "%s (%s)".formatted(b.name(), hostPort(b)))
             .collect(Collectors.joining(", "));
-    return ("; not %s. On a node, curl -k 'https://%s%s?verbose' says what that API server lacks (without"
+    return ("; not %s. On a node, curl -k 'https://%s%s?verbose' shows which checks fail (without"
             + " anonymous access: kubectl --server with get --raw); if it"
-            + " gives no answer, look at node %s and at its kube-apiserver and etcd containers"
+            + " gives no answer, check node %s and its kube-apiserver and etcd containers"
             + " (crictl ps -a)")
         .formatted(
             names,

@@ -30,7 +30,7 @@ final class CertificateCoverage {
     Set<String> silent = new TreeSet<>(nodes);
     silent.removeAll(served.keySet());
     if (served.isEmpty()) {
-      return Line.unknown("No API server has shown its certificate yet.");
+      return Line.unknown("No API server certificate has been read yet.");
     }
     Map<IpAddress, Set<String>> lacking = new TreeMap<>();
     served.forEach(
@@ -55,7 +55,7 @@ final class CertificateCoverage {
     return new Line(
         Truth.FALSE,
         EndpointReason.ADDRESS_NOT_IN_CERTIFICATE,
-        "The API server's certificate lacks virtual IP %s: clients that use it are refused by their own check. %s"
+        "The API server's certificate lacks virtual IP %s: clients that use it fail TLS verification. %s"
             .formatted(
                 String.join("; ", missing),
                 remedy(IpAddress.join(", ", lacking.keySet()), layout)));

@@ -55,7 +55,7 @@ final class ClientPorts {
           Truth.TRUE, EndpointReason.ANSWERING, answering + " " + String.join(" ", open));
     }
     String waiting =
-        "The probe of the clients' port of %s has no result yet."
+        "The probe of the client port of %s has no result yet."
             .formatted(IpAddress.join(", ", untried));
     return was ? new Line(Truth.TRUE, EndpointReason.ANSWERING, waiting) : Line.unknown(waiting);
   }

@@ -54,9 +54,9 @@ public final class ClusterUse {
         : new Line(
             Truth.FALSE,
             EndpointReason.OTHER_SERVER_NAMED,
-            ("The server in ConfigMap %s is not a virtual IP with port %d. What is made from"
-                    + " it does not survive the loss of that server: docs/existing-cluster.md has the"
-                    + " commands.")
+            ("The server in ConfigMap %s is not a virtual IP with port %d. Configuration"
+                    + " generated from it does not survive the loss of that server:"
+                    + " docs/existing-cluster.md has the commands.")
                 .formatted(String.join(", ", others), port));
   }
 

@@ -110,10 +110,11 @@ public final class ColdStart {
     }
     if (!unknown.isEmpty()) {
       return Line.unknown(
-          ("Which API server the kubelet of %s uses is not known: /etc/kubernetes/kubelet.conf is"
-                  + " not there, was replaced after the vip pod of the node began, names a host that"
-                  + " does not resolve, or the node has not reported yet. On a control-plane node it"
-                  + " has to name the API server of the node itself.")
+          ("Which API server the kubelet of %s uses is not known:"
+                  + " /etc/kubernetes/kubelet.conf is missing, was replaced after the vip pod of"
+                  + " the node started, names a host that does not resolve, or the node has not"
+                  + " reported yet. On a control-plane node it has to name the API server of the"
+                  + " node itself.")
               .formatted(String.join(", ", unknown)));
     }
     return nodes.isEmpty()

@@ -194,7 +194,8 @@ final class Conditions {
             e ->
                 "Virtual IP %s answers on its holder, but not from %s."
                     .formatted(e.getKey(), String.join(", ", e.getValue())))
-        .collect(Collectors.joining(" ", "", " Look there with: ip neigh; and at the switch."));
+        .collect(
+            Collectors.joining(" ", "", " Run ip neigh on those nodes, and check the switch."));
   }
 
   /**
@@ -251,7 +252,8 @@ final class Conditions {
         ? new Line(
             Truth.TRUE,
             EndpointReason.PAUSED_BY_USER,
-            "spec.paused is true: the operator changes no data plane. Addresses still move.")
+            "spec.paused is true: the operator does not change the data plane. Failover"
+                + " still works.")
         : new Line(Truth.FALSE, EndpointReason.NOT_PAUSED, "spec.paused is false.");
   }
 }

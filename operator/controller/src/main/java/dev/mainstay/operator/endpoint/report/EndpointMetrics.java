@@ -56,33 +56,32 @@ public final class EndpointMetrics {
         gauge(
             registry,
             "mainstay.endpoint.answering",
-            "1 while the virtual IP answers; not a number if it was not asked lately.");
+            "1 while the virtual IP answers; NaN if it was not probed recently.");
     this.lastOutage =
         gauge(
             registry,
             "mainstay.endpoint.last.outage.seconds",
-            "Length of the last outage this replica saw; not a number on the old and the new holder.");
+            "Length of the last outage this replica saw; NaN on the old and the new holder.");
     this.holders =
         gauge(
             registry,
             "mainstay.endpoint.holders",
-            "Nodes that report to have the virtual IP; not a number while none reports, and with"
-                + " BGP.");
+            "Nodes that report holding the virtual IP; NaN while none reports, and with" + " BGP.");
     this.apiServersUp =
         gauge(
             registry,
             "mainstay.endpoint.api.servers.up",
-            "API servers that serve behind the virtual IP; not a number while no node reports.");
+            "API servers that serve behind the virtual IP; NaN while no node reports.");
     this.apiServersDown =
         gauge(
             registry,
             "mainstay.endpoint.api.servers.down",
-            "API servers that fail their health check; not a number while no node reports.");
+            "API servers that fail their health check; NaN while no node reports.");
     this.certificates =
         gauge(
             registry,
             "mainstay.endpoint.api.server.certificate.expiry.timestamp.seconds",
-            "When the certificate of the node's API server expires. Only the leader knows.");
+            "When the certificate of the node's API server expires. Only the leader reports it.");
     this.partialFailures =
         gauge(
             registry,

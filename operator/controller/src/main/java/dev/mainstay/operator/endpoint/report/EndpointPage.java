@@ -55,7 +55,7 @@ public final class EndpointPage {
     Instant asked = address.askedAt();
     String holder = address.holder();
     if (EndpointReport.isStale(asked, now)) {
-      return "is NOT KNOWN: this replica has not asked %s. Read the page of another node."
+      return "is NOT KNOWN: this replica has not probed it %s. Read the page of another node."
           .formatted(asked == null ? "yet" : "for " + age(asked, now));
     }
     if (holder == null) {
@@ -84,21 +84,19 @@ public final class EndpointPage {
     if (address.onNodes().size() > 1) {
       remarks.add(
           nodes
-              + " have the address at the same time. They do not hear each other: let IP protocol"
-              + " 112 pass between them.");
+              + " have the address at the same time. They do not receive each other's VRRP"
+              + " advertisements: allow IP protocol 112 between them.");
     } else if (!address.answering() && noApiServer(all)) {
-      remarks.add(
-          "No API server is up, so there is nothing to answer with. Look at their logs, and at etcd"
-              + " below.");
+      remarks.add("No API server is up. Check the API server logs, and the etcd status below.");
     } else if (!address.answering() && address.routed()) {
       remarks.add(
-          "With BGP, this replica asks only its own node, and HAProxy does not answer there. Look at"
-              + " it.");
+          "With BGP, this replica probes only its own node, and HAProxy does not answer"
+              + " there. Check HAProxy on this node.");
     } else if (!address.answering()) {
       remarks.add(
           nodes.isEmpty()
-              ? "No node that reports has the address. The table says what each one lacks."
-              : nodes + " has the address. Look at HAProxy there, and at the network in between.");
+              ? "No node that reports has the address. The table shows the state of each node."
+              : nodes + " has the address. Check HAProxy there, and the network in between.");
     }
     return remarks;
   }

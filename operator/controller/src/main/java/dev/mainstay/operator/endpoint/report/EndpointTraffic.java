@@ -60,7 +60,8 @@ public final class EndpointTraffic implements NodeTraffic {
         skipped.addAll(answer.get().progress().skipped());
       } else {
         waiting.add(
-            "ControlPlaneEndpoint %s has not been reconciled yet. If that lasts, look at its conditions."
+            ("ControlPlaneEndpoint %s has not been reconciled yet. If this persists, check"
+                    + " its conditions.")
                 .formatted(endpoint));
       }
       if (answer.filter(a -> isYounger(a, REFRESH)).isEmpty()) {

@@ -158,7 +158,7 @@ final class EventTexts {
     return new Item(
         f.kind() == Kind.Switchover,
         f.kind() == Kind.Switchover ? EndpointReason.SWITCHOVER : EndpointReason.FAILOVER,
-        "virtual IP %s moved from %s to %s (%s); outage %s%s."
+        "Virtual IP %s moved from %s to %s (%s); outage %s%s."
             .formatted(
                 f.address(),
                 f.from(),

@@ -115,7 +115,7 @@ public final class FaultTolerance implements AddressSurvival {
     if (view.nodes().isEmpty() || others.stream().anyMatch(Optional::isEmpty)) {
       return new Outlook(
           Truth.UNKNOWN,
-          "not every node of ControlPlaneEndpoint %s has given its status lately"
+          "not every node of ControlPlaneEndpoint %s has reported its status recently"
               .formatted(endpoint));
     }
     return new Outlook(
@@ -150,7 +150,8 @@ public final class FaultTolerance implements AddressSurvival {
     return new Line(
         Truth.TRUE,
         EndpointReason.ANOTHER_NODE_MAY_FAIL,
-        "No report from %s just now. An agent may only restart, so this turns False after seven seconds."
+        ("No report from %s just now. The agent may just be restarting, so this turns"
+                + " False after seven seconds.")
             .formatted(String.join(", ", silent(snapshot))));
   }
 
@@ -205,7 +206,7 @@ public final class FaultTolerance implements AddressSurvival {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; %s may not fail now%s."
+          "%s; a failure of %s cannot be tolerated now%s."
               .formatted(
                   counts,
                   needed.get(),
@@ -217,7 +218,8 @@ public final class FaultTolerance implements AddressSurvival {
       return new Line(
           Truth.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; only %d of %d nodes %s, and none of them may fail now. If the others are down,"
+          ("%s; only %d of %d nodes %s, and no further failure can be tolerated. If the"
+                      + " others are down,")
                   .formatted(
                       counts,
                       reports.size(),

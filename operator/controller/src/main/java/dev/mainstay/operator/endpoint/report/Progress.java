@@ -16,7 +16,7 @@ final class Progress {
       Set.of(ConditionType.READY, ConditionType.RECONCILING, ConditionType.STALLED);
 
   static final Line NOT_STALLED =
-      new Line(Truth.FALSE, EndpointReason.NOT_STALLED, "The operator can go on by itself.");
+      new Line(Truth.FALSE, EndpointReason.NOT_STALLED, "No manual action is needed.");
 
   private static final Line NOTHING_TO_DO = new Line(Truth.FALSE, EndpointReason.NOTHING_TO_DO, "");
 

@@ -161,7 +161,8 @@ public final class Reporter {
     var conditions =
         new ConditionSet(conditions(before), endpoint.getMetadata().getGeneration(), clock);
     String message =
-        "ControlPlaneEndpoint %s: %s. It is tried again; what runs is left as it is."
+        ("ControlPlaneEndpoint %s: %s. The operator will retry; the data plane keeps"
+                + " running unchanged.")
             .formatted(endpoint.getMetadata().getName(), RootCause.of(error));
     // Nothing was checked, so the time stays. Conditions stay, too, until it is too old.
     boolean old = Heartbeat.isOld(before, clock.instant());

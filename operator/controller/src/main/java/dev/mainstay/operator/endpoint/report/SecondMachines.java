@@ -79,13 +79,13 @@ final class SecondMachines {
     String second =
         node.map(
                 n ->
-                    ("node %1$s (%2$s) answers for it, too. Look at the kubelet and the vip pod of"
+                    ("node %1$s (%2$s) answers for it, too. Check the kubelet and the vip pod of"
                             + " %1$s. If its address has not expired after 15 s, remove it there: ip"
                             + " address flush to %3$s")
                         .formatted(n.node(), mac, address))
             .orElse(
-                ("the machine with hardware address %s answers for it, too. Take the address away"
-                        + " there; the switch knows its port")
+                ("the machine with hardware address %s answers for it, too. Remove the address"
+                        + " there; the switch's MAC address table shows its port")
                     .formatted(mac));
     return Optional.of("Virtual IP %s is on node %s, but %s.".formatted(address, holder, second));
   }

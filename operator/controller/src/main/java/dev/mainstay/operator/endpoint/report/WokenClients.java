@@ -65,6 +65,8 @@ final class WokenClients {
 
   /** For a sentence about a move; empty text if the number is not known. */
   static String clause(@Nullable Integer count) {
-    return count == null ? "" : "; %d client%s woken".formatted(count, count == 1 ? "" : "s");
+    return count == null
+        ? ""
+        : "; reset of %d stale connection%s attempted".formatted(count, count == 1 ? "" : "s");
   }
 }

@@ -45,7 +45,7 @@ public final class DrainProgress {
 
   private Progress judge() {
     if (snapshot.spec().paused()) {
-      add(waiting, "spec.paused is true, so nothing is moved. Set it to false to go on.");
+      add(waiting, "spec.paused is true, so nothing is moved. Set it to false to continue.");
     } else {
       apiServer();
       addresses();
@@ -77,12 +77,13 @@ public final class DrainProgress {
         silent(other);
       }
     } else if (report.drained() == null) {
-      tooOld(other, "take an API server out");
+      tooOld(other, "take an API server out of load balancing");
     } else if (!report.drained().contains(node) && (holds || report.healthyLoadBalancers() > 0)) {
       add(
           waiting,
           "the load balancers of %s still use the API server of %s.".formatted(other, node)
-              + " If that lasts, check that both reach another one, and that the operator's pod on"
+              + " If this persists, check that both reach another one, and that the"
+              + " operator's pod on"
               + " %s runs.".formatted(other));
     }
   }
@@ -117,7 +118,7 @@ public final class DrainProgress {
         .map(SwitchoverStatus::run)
         .filter(this::disturbs)
         .isPresent()) {
-      return Optional.of("the clients have not settled after a switchover yet.");
+      return Optional.of("waiting for clients to reconnect after a switchover.");
     }
     return mayPreempt()
         ? Optional.of("%s could still take a virtual IP back.".formatted(node))
@@ -158,19 +159,19 @@ public final class DrainProgress {
     } else if (!report.held().isEmpty()) {
       add(
           waiting,
-          "%s still announces the virtual IPs. If that lasts, check that another node does."
+          "%s still announces the virtual IPs. If this persists, check that another node does."
               .formatted(node));
     }
   }
 
   private void silent(String agent) {
-    add(waiting, "the agent of %s does not report. Look at its vip pod.".formatted(agent));
+    add(waiting, "the agent of %s does not report. Check its vip pod.".formatted(agent));
   }
 
   private void tooOld(String agent, String task) {
     add(
         skipped,
-        "the agent of %s is too old to %s. Let it run the operator's version."
+        "the agent of %s is too old to %s. Upgrade it to the operator's version."
             .formatted(agent, task));
   }
 

@@ -16,7 +16,7 @@ public record EndPredecessor(Set<Component> components) implements Step.Other {
 
   @Override
   public String text() {
-    return "Ending %s, which has the virtual IPs until now."
+    return "Stopping %s, the previous provider of the virtual IPs."
         .formatted(
             components.stream().map(Component::text).sorted().collect(Collectors.joining(", ")));
   }

@@ -120,7 +120,7 @@ final class Fitness {
     }
     NodeReport report = reports.get(node);
     if (report == null) {
-      return "node " + node + " gives no status";
+      return "node " + node + " does not report";
     }
     if (!component.balances()) {
       return holding.contains(component) && snapshot.nodeConfigs().containsKey(node)
@@ -176,10 +176,10 @@ final class Fitness {
       return "its Node is not Ready";
     }
     if (report == null) {
-      return "its agent gives no status";
+      return "its agent does not report";
     }
     if (report.healthyLoadBalancers() == 0) {
-      return "no HAProxy of it answers";
+      return "none of its HAProxy pods answers";
     }
     if (report.vrrp().isEmpty()) {
       return "its %s has no configuration yet".formatted(provider);

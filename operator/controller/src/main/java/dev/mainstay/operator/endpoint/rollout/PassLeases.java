@@ -32,7 +32,7 @@ public record PassLeases(
 
   @Override
   public String text() {
-    return "Giving Lease %s to node %s."
+    return "Transferring Lease %s to node %s."
         .formatted(String.join(", ", new TreeSet<>(pods.keySet())), successor);
   }
 }

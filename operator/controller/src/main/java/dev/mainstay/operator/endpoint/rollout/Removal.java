@@ -142,7 +142,7 @@ public final class Removal {
     if (!stopping.isEmpty() && (!late || last)) {
       return Optional.of(
           new Wait(
-              "Removing: keepalived of %s gives up its addresses."
+              "Removing: waiting for keepalived on %s to release its addresses."
                   .formatted(String.join(", ", stopping))));
     }
     // Together, the second of two holders would take over and keep what the first one keeps.
@@ -161,7 +161,10 @@ public final class Removal {
     components.forEach(c -> nodes.addAll(s.pods().getOrDefault(c, Set.of())));
     return nodes.isEmpty() || s.age().compareTo(PODS_LIMIT) >= 0
         ? Optional.empty()
-        : Optional.of(new Wait("Removing: pods on %s end.".formatted(String.join(", ", nodes))));
+        : Optional.of(
+            new Wait(
+                "Removing: waiting for the pods on %s to terminate."
+                    .formatted(String.join(", ", nodes))));
   }
 
   private static Set<String> unconfirmed(State s) {

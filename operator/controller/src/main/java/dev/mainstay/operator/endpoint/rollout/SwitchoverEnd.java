@@ -49,7 +49,7 @@ public final class SwitchoverEnd {
       return ended(run, in.now(), Result.Completed, null);
     }
     if (now.stream().allMatch(h -> h.filter(n -> !run.from().contains(n)).isPresent())) {
-      return failed(in, run, "went to another node than " + run.to());
+      return failed(in, run, "moved to a node other than " + run.to());
     }
     String unfit =
         in.candidates().stream()
@@ -140,7 +140,8 @@ public final class SwitchoverEnd {
     }
     if (in.holders().values().stream().allMatch(h -> h.filter(asked::equals).isPresent())) {
       return Optional.of(
-          new SwitchoverRequest(asked, Result.Completed, "It holds every virtual IP already."));
+          new SwitchoverRequest(
+              asked, Result.Completed, "Node %s already holds every virtual IP.".formatted(asked)));
     }
     if (!candidate.get().polled()) {
       return Optional.empty();
@@ -166,7 +167,8 @@ public final class SwitchoverEnd {
         : refusal(
             in,
             asked,
-            "which is no healthy backup: %s. Repair that first".formatted(candidate.get().unfit()));
+            "which is not a healthy standby: %s. Repair that first"
+                .formatted(candidate.get().unfit()));
   }
 
   private static Optional<SwitchoverRequest> refusal(Input in, String asked, String why) {
@@ -175,7 +177,7 @@ public final class SwitchoverEnd {
             asked,
             Result.Refused,
             ("ControlPlaneEndpoint %s: annotation mainstay.dev/switchover names node %s, %s; then"
-                    + " remove the annotation and set it anew.")
+                    + " remove the annotation and set it again.")
                 .formatted(in.endpoint(), asked, why)));
   }
 }

@@ -104,9 +104,9 @@ public final class SwitchoverSteps {
         ? Optional.of(
             new Wait(
                 EndpointReason.SWITCHING_OVER,
-                "Holder %1$s has not taken its lower priority, and nobody can take over before. Look at"
+                "Holder %1$s has not applied its lower priority yet, so no node can take over. Check"
                         .formatted(holder)
-                    + " the kubelet of %1$s, which brings it.".formatted(holder)))
+                    + " the kubelet of %1$s, which delivers the configuration.".formatted(holder)))
         : Optional.empty();
   }
 }

@@ -186,7 +186,8 @@ public final class Switchovers {
     if (last != null && failedLately(in, last, from, cause)) {
       String why =
           Optional.ofNullable(last.message()).orElse("")
-              + " Repair that. It is tried again after %d minutes, or at once with the annotation"
+              + (" Repair that. The operator will retry after %d minutes, or at once with the"
+                      + " annotation")
                   .formatted(RETRY.toMinutes())
               + " mainstay.dev/switchover=<node>."
               + (cause == Cause.CORDONED ? " Or uncordon " + from + "." : "");
@@ -215,7 +216,7 @@ public final class Switchovers {
                           cause.text(),
                           agreed
                               ? "no other node can take it now"
-                              : "it is not certain who holds it"))));
+                              : "the current holder is uncertain"))));
     }
     SwitchoverRun next =
         run(in, target.get().node(), cause, address -> canPass(in, address, from, target.get()));

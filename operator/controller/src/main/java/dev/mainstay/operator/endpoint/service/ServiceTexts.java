@@ -24,7 +24,7 @@ public final class ServiceTexts {
     return new Line(
         Truth.TRUE,
         EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP,
-        "Service default/kubernetes leads to %s.".formatted(virtualIp.text()));
+        "Service default/kubernetes points to %s.".formatted(virtualIp.text()));
   }
 
   static Line checking() {
@@ -44,7 +44,7 @@ public final class ServiceTexts {
   static Line handedBack() {
     return no(
         EndpointReason.SERVICE_HANDED_BACK,
-        "Service default/kubernetes leads to the API servers again, but none of them writes it."
+        "Service default/kubernetes points to the API servers again, but none of them writes it."
             + " Remove %s from them; %s".formatted(FLAG, GUIDE));
   }
 
@@ -105,7 +105,8 @@ public final class ServiceTexts {
   public static Line failed(String name, String error) {
     return no(
         EndpointReason.RECONCILE_FAILED,
-        "ControlPlaneEndpoint %s: Service default/kubernetes was not updated: %s. It is tried again."
+        ("ControlPlaneEndpoint %s: Service default/kubernetes was not updated: %s. The"
+                + " operator will retry.")
             .formatted(name, error));
   }
 
@@ -113,8 +114,8 @@ public final class ServiceTexts {
   public static Line paused() {
     return no(
         EndpointReason.PAUSED_BY_USER,
-        "spec.paused is true, so Service default/kubernetes is not changed. Set it to false to go"
-            + " on.");
+        "spec.paused is true, so Service default/kubernetes is not changed. Set it to"
+            + " false to continue.");
   }
 
   private static String asks(String name) {

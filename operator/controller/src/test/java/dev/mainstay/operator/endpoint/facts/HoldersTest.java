@@ -62,9 +62,9 @@ class HoldersTest {
     assertThat(Holders.doubt(List.of(views("1 2", "1 2", "1>1 3>2", "1 2 3"))).orElseThrow())
         .extracting(Line::message)
         .isEqualTo(
-            "Virtual IP 192.0.2.100: keepalived of cp-1 and cp-2 claims it, the kernel of cp-1 and"
-                + " cp-2 has it, cp-1 answers on it to cp-1, cp-2 answers on it to cp-3. Check that"
-                + " VRRP (IP protocol 112) passes between these nodes.");
+            "Virtual IP 192.0.2.100: keepalived of cp-1 and cp-2 claims it, the kernel of"
+                + " cp-1 and cp-2 has it, cp-1 answers probes from cp-1, cp-2 answers probes"
+                + " from cp-3. Check that VRRP (IP protocol 112) passes between these nodes.");
   }
 
   @Test

@@ -27,7 +27,7 @@ class PodFactsTest {
 
     // Then
     assertThat(trouble)
-        .startsWith("keepalived: ended with code 137, ... (192.0.2.100) line ")
+        .startsWith("keepalived: exited with code 137, ... (192.0.2.100) line ")
         .endsWith("(192.0.2.100) line 39 starting keepalived")
         .doesNotContain("2026");
   }
@@ -49,7 +49,7 @@ class PodFactsTest {
 
     // Then
     assertThat(PodFacts.trouble(pod))
-        .isEqualTo("check: ended with code 1, [ALERT] (1) : parsing [haproxy.cfg:12] : bad");
+        .isEqualTo("check: exited with code 1, [ALERT] (1) : parsing [haproxy.cfg:12] : bad");
   }
 
   @Test

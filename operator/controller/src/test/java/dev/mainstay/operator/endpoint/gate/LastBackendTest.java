@@ -54,8 +54,8 @@ class LastBackendTest {
     if (verdict instanceof Verdict.Hold hold) {
       assertThat(hold.reason()).isEqualTo(EndpointReason.LAST_BACKEND);
       assertThat(hold.message())
-          .contains("ControlPlaneEndpoint main", "spec.nodeSelector matches no Node cp-1 any more")
-          .contains("(cp-2, cp-3)", "GET /readyz", "have cp-1 back");
+          .contains("ControlPlaneEndpoint main", "spec.nodeSelector no longer matches Node cp-1")
+          .contains("(cp-2, cp-3)", "GET /readyz", "restore Node cp-1");
     }
   }
 

@@ -25,8 +25,8 @@ class NodePolicyTest {
           """
           a b c | ''  |
           a b   | c   | the node list lacks c, but the API server did not confirm
-          a b c | c   | Node c names no IPv4 address of type InternalIP any more
-          a b   | b c | Node b names no IPv4 address of type InternalIP any more
+          a b c | c   | Node c no longer has an IPv4 address of type InternalIP
+          a b   | b c | Node b no longer has an IPv4 address of type InternalIP
           """)
   void unconfirmedDepartureOfNodeHoldsChanges(
       String listed, String incomplete, @Nullable String message) {

@@ -91,7 +91,7 @@ class ClaimsTest {
   @Test
   void readyDoesNotSayRolledOutWhileANodeIsOutdated() {
     assertThat(condition(cluster.wanted("new").status(), "Ready").message())
-        .startsWith("Answering. Not the newest configuration on cp-1");
+        .startsWith("Answering. The configuration is out of date on cp-1");
   }
 
   @ParameterizedTest
@@ -133,7 +133,7 @@ class ClaimsTest {
         .extracting(Item::good, Item::text)
         .contains(
             tuple(true, "Paused is False: spec.paused is false."),
-            tuple(true, "Stalled is False: The operator can go on by itself."));
+            tuple(true, "Stalled is False: No manual action is needed."));
   }
 
   @Test

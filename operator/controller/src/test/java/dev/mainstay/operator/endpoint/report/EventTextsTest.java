@@ -83,7 +83,8 @@ class EventTextsTest {
     assertThat(first)
         .extracting(Item::text)
         .containsExactly(
-            "virtual IP 192.0.2.100 moved from cp-1 to cp-2 (NodeSilent); outage 316 ms for new connections; 17 clients woken.");
+            "Virtual IP 192.0.2.100 moved from cp-1 to cp-2 (NodeSilent); outage 316 ms"
+                + " for new connections; reset of 17 stale connections attempted.");
     assertThat(again).isEmpty();
   }
 

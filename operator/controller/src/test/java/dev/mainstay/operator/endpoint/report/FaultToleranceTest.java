@@ -91,7 +91,7 @@ class FaultToleranceTest {
     // Then
     assertThat(disruption).isEqualTo(survives);
     assertThat(condition.truth()).isEqualTo(Truth.FALSE);
-    assertThat(condition.message()).contains("cp-2 may not fail now");
+    assertThat(condition.message()).contains("a failure of cp-2 cannot be tolerated now");
   }
 
   @ParameterizedTest(name = "losing {0}: {1}")

@@ -31,7 +31,7 @@ class Ipv6ConditionsTest {
           3    | TRUE     | Node cp-3 lacks fd00::13 on eth0
           3    | TRUE     | 2 of 3 nodes can hold
           3    | TRUE     | disable_ipv6
-          23   | FALSE    | cp-1 may not fail now
+          23   | FALSE    | a failure of cp-1 cannot be tolerated now
           123  | TRUE     | 3 of 3 nodes can hold
           123  | TRUE     | keep_addr_on_down=1
           """)

@@ -96,7 +96,7 @@ class StatusFactoryTest {
     assertThat(truths(status)).containsEntry("ConfigurationApplied", "False Outdated");
     assertThat(condition(status, "ConfigurationApplied").message())
         .isEqualTo(
-            "Not the newest configuration on cp-1 (keepalived); cp-2 (keepalived);"
+            "The configuration is out of date on cp-1 (keepalived); cp-2 (keepalived);"
                 + " cp-3 (keepalived).");
   }
 
@@ -110,8 +110,8 @@ class StatusFactoryTest {
     assertThat(truths(status)).containsEntry("FaultTolerant", "False NoNodeToSpare");
     assertThat(condition(status, "FaultTolerant").message())
         .isEqualTo(
-            "1 of 3 nodes can hold the address and 3 of 3 API servers answer; cp-1 may not fail"
-                + " now.");
+            "1 of 3 nodes can hold the address and 3 of 3 API servers answer; a failure"
+                + " of cp-1 cannot be tolerated now.");
   }
 
   /**
@@ -128,8 +128,9 @@ class StatusFactoryTest {
     assertThat(truths(status)).containsEntry("FaultTolerant", "False NoNodeToSpare");
     assertThat(condition(status, "FaultTolerant").message())
         .isEqualTo(
-            "2 of 3 nodes can hold the address and 2 of 3 API servers answer; only 2 of 3 nodes"
-                + " report, and none of them may fail now. If the others are down, stacked etcd would lose its quorum.");
+            "2 of 3 nodes can hold the address and 2 of 3 API servers answer; only 2 of 3"
+                + " nodes report, and no further failure can be tolerated. If the others are"
+                + " down, stacked etcd would lose its quorum.");
   }
 
   @ParameterizedTest
@@ -292,7 +293,7 @@ class StatusFactoryTest {
       value = {
         "cp-3 | SomeDoNotAnswer | 2 of 3 API servers answer the health check GET /readyz; not cp-3"
             + " (192.0.2.13:6443). On a node, curl -k 'https://192.0.2.13:6443/readyz?verbose'"
-            + " says",
+            + " shows",
         "cp-1,cp-2,cp-3 | NoneAnswers | 0 of 3 API servers answer the health check GET /readyz; not"
             + " cp-1 (192.0.2.11:6443), cp-2 (192.0.2.12:6443), cp-3 (192.0.2.13:6443). On a node,",
       })

@@ -63,7 +63,10 @@ class WokenClientsTest {
 
     assertThat(moves)
         .map(Move::woken)
-        .containsExactly("; 17 clients woken", "; 1 client woken", "");
+        .containsExactly(
+            "; reset of 17 stale connections attempted",
+            "; reset of 1 stale connection attempted",
+            "");
   }
 
   private static Failover move(int age) {

@@ -72,7 +72,10 @@ class DrainProgressTest {
   void drainWaitsUntilTheClientsWereWoken() {
     var _ = drained(new NetworkedCluster(KEEPALIVED, 3, 1)).run();
 
-    assertThat(progress.waiting()).singleElement().asString().contains("have not settled");
+    assertThat(progress.waiting())
+        .singleElement()
+        .asString()
+        .contains("waiting for clients to reconnect");
   }
 
   @Test

@@ -325,7 +325,7 @@ final class FakeCluster {
         good,
         good,
         false,
-        good ? "" : "haproxy: ended with code 1",
+        good ? "" : "haproxy: exited with code 1",
         false);
   }
 

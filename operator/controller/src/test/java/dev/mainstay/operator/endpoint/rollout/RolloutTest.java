@@ -192,7 +192,7 @@ class RolloutTest {
         .startsWith(new Apply(Component.LB_A), new ReplacePod(Component.LB_A, "b", "lb-a-b"))
         .hasSize(3);
     assertThat(Messages.ofWait(bad.getLast()))
-        .contains("lb-a", "node b", "ended with code 1", "other HAProxy", "left as they are");
+        .contains("lb-a", "node b", "exited with code 1", "other HAProxy", "left as they are");
 
     // When the pod is out for too long
     cluster.overdue.put("b", Set.of(Component.LB_A));

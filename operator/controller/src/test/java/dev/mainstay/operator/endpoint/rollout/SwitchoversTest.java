@@ -86,9 +86,9 @@ class SwitchoversTest {
       textBlock =
           """
           x | Refused   | names node x, which is not one of a, b, c
-          b | Refused   | no healthy backup: its keepalived is in state FAULT
+          b | Refused   | not a healthy standby: its keepalived is in state FAULT
           c | Refused   | node c, which is cordoned
-          a | Completed | holds every virtual IP already
+          a | Completed | Node a already holds every virtual IP
           """)
   void impossibleRequestIsRefusedWithReason(String asked, Result result, String message) {
     // When
