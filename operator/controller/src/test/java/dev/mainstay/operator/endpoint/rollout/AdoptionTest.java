@@ -109,7 +109,7 @@ class AdoptionTest {
 
     // Then
     assertThat(Messages.ofStop(cluster.next()))
-        .contains("node a does not start VRRP", "Take the address away");
+        .contains("node a does not start VRRP", "Remove the address from that machine");
   }
 
   private static String written(List<Step> steps) {

@@ -162,7 +162,7 @@ class PeersTest {
     // Then
     assertThat(steps.getFirst()).isEqualTo(new RemoveConfig("c"));
     assertThat(Messages.ofWait(steps.getLast()))
-        .contains("keepalived of node c, which leaves, has not ended yet")
+        .contains("keepalived of node c, which is being removed, has not stopped yet")
         .contains("kubelet of c", "power c off and delete its Node");
     assertThat(cluster.written.get("a")).contains("192.0.2.13");
 

@@ -192,7 +192,7 @@ class RolloutTest {
         .startsWith(new Apply(Component.LB_A), new ReplacePod(Component.LB_A, "b", "lb-a-b"))
         .hasSize(3);
     assertThat(Messages.ofWait(bad.getLast()))
-        .contains("lb-a", "node b", "exited with code 1", "other HAProxy", "left as they are");
+        .contains("lb-a", "node b", "exited with code 1", "other HAProxy", "are not changed");
 
     // When the pod is out for too long
     cluster.overdue.put("b", Set.of(Component.LB_A));
@@ -224,7 +224,8 @@ class RolloutTest {
             Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server", false));
 
     // Then
-    assertThat(Messages.ofWait(cluster.next())).contains("not proven", "reaches no API server");
+    assertThat(Messages.ofWait(cluster.next()))
+        .contains("not yet confirmed healthy", "reaches no API server");
   }
 
   /**
