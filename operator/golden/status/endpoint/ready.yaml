@@ -150,6 +150,7 @@ conditions:
 - type: "TokensAccepted"
   status: "Unknown"
   reason: "NotObserved"
-  message: "Too few API servers have answered the operator's token to compare them."
+  message: "Too few API servers have responded to requests with the operator's token\
+    \ to compare them."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
