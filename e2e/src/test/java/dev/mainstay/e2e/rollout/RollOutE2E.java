@@ -91,8 +91,7 @@ class RollOutE2E {
             "True",
             m ->
                 m.contains("pod lb-a of node")
-                    && m.contains(
-                        "the node's other HAProxy and the other nodes are not changed"));
+                    && m.contains("the node's other HAProxy and the other nodes are not changed"));
         Set<String> left = readyPods(scene);
         assertThat(before).containsAll(left);
         assertThat(left).hasSize(before.size() - 1);
