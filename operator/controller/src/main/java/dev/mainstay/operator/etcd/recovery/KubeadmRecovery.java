@@ -78,13 +78,15 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
             .formatted(Shell.word(members), arguments));
   }
 
+  /** With the default path of admin.conf, kubeadm 1.36 uses the address of the default route. */
   private Step reinstalled() {
     return Step.of(
         "A node that has lost its disk joins with kubeadm instead, once the cluster's endpoint"
             + " answers again. On "
             + survivor.title()
             + " run: kubeadm token create --print-join-command --certificate-key \"$(kubeadm init"
-            + " phase upload-certs --upload-certs | tail -n 1)\". Run what it prints on that node,"
+            + " phase upload-certs --upload-certs --kubeconfig /etc/kubernetes/./admin.conf"
+            + " | tail -n 1)\". Run what it prints on that node,"
             + " with its old name and address: "
             + others.stream()
                 .map(
