@@ -53,7 +53,7 @@ public final class ThroughputSection {
   private static Table watches(Watches seen) {
     return Table.of(
             "throughput-watches",
-            "opened and held | lost in an idle minute | lost in a roll-out"
+            "opened and held | lost in an idle minute | lost in a rollout"
                 + " | new connections that failed meanwhile | memory before | with all watches"
                 + " | for each")
         .withRow(
