@@ -62,6 +62,11 @@ class BackupFaultsE2E {
 
   @AfterEach
   void backupsWorkAgain() {
+    // A restore makes a backup due. One that is taken beside its upload would be sent later.
+    mainstay.awaitEtcd(
+        "no backup is being taken or uploaded",
+        LONG,
+        s -> !s.path("backup").has("runningOn") && !s.path("backup").has("uploadingSince"));
     Backup next = backups.takeNow();
     assertThat(store.has(next.name())).as("the bucket has %s", next.name()).isTrue();
     assertThat(files(cluster.node(next.node())))
