@@ -25,7 +25,7 @@ public final class TokenWatch {
   private @Nullable Round last;
   private volatile Optional<Line> line = Optional.empty();
 
-  private record Round(long at, Truth result) {}
+  private record Round(long at, Truth result, Map<String, TokenAnswer> answers) {}
 
   /** {@code source}: asks one API server, with a time limit. */
   public TokenWatch(Function<IpAddress, Optional<TokenAnswer>> source, LongSupplier nanos) {
@@ -55,10 +55,15 @@ public final class TokenWatch {
       return false;
     }
     Map<String, TokenAnswer> answers = new HashMap<>();
+    // A server that is down has not been repaired yet, so its last answer keeps the warning up.
+    if (before != null && line.filter(shown -> shown.truth() == Truth.FALSE).isPresent()) {
+      answers.putAll(before.answers());
+      answers.keySet().retainAll(servers.keySet());
+    }
     servers.forEach(
         (node, address) -> source.apply(address).ifPresent(answer -> answers.put(node, answer)));
     Line found = TokenAnswer.compare(answers, servers.size());
-    last = new Round(nanos.getAsLong(), found.truth());
+    last = new Round(nanos.getAsLong(), found.truth(), answers);
     // A fault takes two rounds, because a server that starts may refuse a token for a moment.
     if ((found.truth() != Truth.TRUE && !doubted) || line.equals(Optional.of(found))) {
       return false;

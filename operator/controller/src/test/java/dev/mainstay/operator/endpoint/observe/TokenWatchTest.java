@@ -40,6 +40,10 @@ class TokenWatchTest {
           a 401 -, a 401 -         | FALSE   | key of cp-2 or cp-1.
           ab a a, ab a a           | FALSE   | key of cp-1.
           a a 401, a a 401, a a a  | TRUE    | accepts
+          a a 401, a a 401, a a -  | FALSE   | key of cp-3.
+          a a 401, a a 401, - a a  | TRUE    | accepts
+          a a 401, a a 401, a a    | TRUE    | accepts
+          a a a, a a 401, a a -    | TRUE    | accepts
           a a, 401 401, 401 401    | UNKNOWN | Too few
           a a a, a - -, a - -      | UNKNOWN | Too few
           """)
