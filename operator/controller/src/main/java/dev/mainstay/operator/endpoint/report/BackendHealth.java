@@ -160,7 +160,7 @@ final class BackendHealth {
     return new Line(
         Truth.FALSE,
         EndpointReason.SOME_DO_NOT_ANSWER,
-        ("Of the API servers, node %s, which holds a virtual IP, reaches %d of %d%s."
+        ("Node %s holds a virtual IP, and reaches %d of %d API servers%s."
                 + " The last health checks of another node reached all. The holder is the first"
                 + " to notice a server that has stopped. If this persists for a minute, check"
                 + " the network from %s to them.")

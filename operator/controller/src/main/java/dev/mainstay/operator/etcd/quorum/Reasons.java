@@ -38,20 +38,20 @@ public final class Reasons {
     String text =
         switch (state) {
           case SplitBrain ->
-              "members of different clusters answer: "
+              "Members of different clusters answer: "
                   + seen.clusterIds().stream()
                       .map(Member::hex)
                       .sorted()
                       .collect(Collectors.joining(", "))
                   + "; "
                   + seen.detail();
-          case QuorumLost -> "a majority of the voters is unavailable. " + problems(findings);
+          case QuorumLost -> "A majority of the voters is unavailable. " + problems(findings);
           case Unknown ->
               seen.obstacle() == Obstacle.NONE
-                  ? "not yet confirmed by two probes"
-                  : "not confirmed: " + seen.detail();
+                  ? "Not yet confirmed by two probes"
+                  : "Not confirmed: " + seen.detail();
           case ReadOnly ->
-              "the space quota of etcd is used up (alarm NOSPACE) and writes are refused. The status page has the steps.";
+              "The space quota of etcd is used up (alarm NOSPACE) and writes are refused. The status page has the steps.";
           case AtRisk ->
               corrupt(alarms)
                   + problems(findings)
@@ -60,7 +60,7 @@ public final class Reasons {
           case Degraded -> problems(findings) + others(concerns, findings);
           // A member may be missing already, because a worse state has a hold time.
           case Healthy ->
-              problems(findings).isEmpty() ? "all voters participate." : problems(findings);
+              problems(findings).isEmpty() ? "All voters participate." : problems(findings);
         };
     return Excerpt.cut(text.strip(), MAX);
   }

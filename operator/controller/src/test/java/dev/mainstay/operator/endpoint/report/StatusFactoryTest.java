@@ -316,7 +316,7 @@ class StatusFactoryTest {
     // Then
     assertThat(truths(status)).containsEntry("BackendsHealthy", "False SomeDoNotAnswer");
     assertThat(condition(status, "BackendsHealthy").message())
-        .contains("node cp-1, which holds a virtual IP, reaches 1 of 3, not cp-2, cp-3.")
+        .contains("Node cp-1 holds a virtual IP, and reaches 1 of 3 API servers, not cp-2, cp-3.")
         .doesNotContain("Every API server answers");
   }
 
