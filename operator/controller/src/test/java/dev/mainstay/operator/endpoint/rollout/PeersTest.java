@@ -70,9 +70,9 @@ class PeersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/run/mainstay cannot be written: No space left on device, 'make room there'",
+    "/run/mainstay cannot be written: No space left on device, 'free up space there'",
     "192.0.2.12 is no address of this node, --node-ip",
-    "Unknown keyword 'nopremption', 'report this text'",
+    "Unknown keyword 'nopremption', 'report this message'",
   })
   void refusedConfigurationStopsRollOutWithRemedy(String refused, String remedy) {
     // Given
