@@ -65,6 +65,15 @@ class FailoverE2E {
       mainstay.replicas().start();
       awaitOperators(3);
     }
+
+    // Then the status catches up. Until it does, the next test would kill the former holder.
+    var _ =
+        mainstay.awaitEndpoint(
+            "the status names the new holder",
+            LONG,
+            e ->
+                String.join(",", mainstay.kernelHolders(cluster.nodes()))
+                    .equals(e.getStatus().holder()));
   }
 
   /**
