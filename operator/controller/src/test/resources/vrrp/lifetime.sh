@@ -16,5 +16,7 @@ kill_on() {
   for pid in $(ip netns pids "$1"); do
     [ "${2:-$(<"/proc/$pid/comm")}" != "$(<"/proc/$pid/comm")" ] || pids+=("$pid")
   done
+  # Stop them first, or keepalived's child could see its parent die, and remove the address.
+  kill -STOP "${pids[@]}" 2>/dev/null
   kill -KILL "${pids[@]}"
 }
