@@ -72,8 +72,9 @@ class FailoverE2E {
             "the status names the new holder",
             LONG,
             e ->
-                String.join(",", mainstay.kernelHolders(cluster.nodes()))
-                    .equals(e.getStatus().holder()));
+                mainstay
+                    .kernelHolders(cluster.nodes())
+                    .equals(mainstay.holderIn(e).stream().toList()));
   }
 
   /**
