@@ -144,7 +144,7 @@ class DeletedObjectsE2E {
         run(
             WATCH
                 + """
-                for pid in $(pgrep -f '^/proc/self/fd/.*mainstay-[r]ead'); do
+                for pid in $(pgrep -f '^(/proc/self/fd/|kube-apiserver ).*mainstay-[r]ead'); do
                   cat /proc/$pid/oom_score_adj
                   nsenter -t $pid -n ip -br link show up | cut -d ' ' -f 1
                 done

@@ -148,6 +148,8 @@ write_copy_credentials() {
 
 start_copy_api_server() {
   local name text address=203.0.113.1 flags=(--secure-port="$COPY_PORT")
+  local remedy="Choose another backup, or copy $backup.db and $backup.info to another control-plane node."
+  [[ ! -f $COPY_RUN/encryption && -z $(info "$backup" encryption-sha256) ]] || remedy=$OLD_KEY_REMEDY
   for name in service-cluster-ip-range service-node-port-range etcd-prefix feature-gates runtime-config emulated-version; do
     text=$(flag kube-apiserver "$name")
     [[ -z $text ]] || flags+=("--$name=$text")
@@ -157,7 +159,9 @@ start_copy_api_server() {
   [[ ! -f $COPY_RUN/encryption ]] || flags+=(--encryption-provider-config="$COPY_RUN/encryption")
   write_copy_credentials
   # The server generates apiserver.key before it reads the key for service accounts.
-  isolated GOGC=50 /proc/self/fd/6 "${flags[@]}" --bind-address=127.0.0.1 --advertise-address="$address" \
+  # A binary that contains several Kubernetes commands selects one by its first argument, the name.
+  isolated GOGC=50 "$BASH" --norc -c 'exec -a kube-apiserver /proc/self/fd/6 "$@"' bash \
+    "${flags[@]}" --bind-address=127.0.0.1 --advertise-address="$address" \
     --etcd-servers="$COPY_ETCD" --etcd-compaction-interval=0 --cert-dir="$COPY_RUN" \
     --service-account-{,signing-}key-file="$COPY_RUN/apiserver.key" --service-account-issuer=https://copy.invalid \
     --token-auth-file="$COPY_RUN/tokens" --anonymous-auth=false \
@@ -166,7 +170,7 @@ start_copy_api_server() {
     --watch-cache=false --endpoint-reconciler-type=none --enable-priority-and-fairness=false \
     &>"$COPY_RUN/kube-apiserver.log" &
   # /readyz would wait for ever if one Secret cannot be decrypted. /livez waits for the start-up hooks too.
-  await_copy kube-apiserver $! "$OLD_KEY_REMEDY" copy_kubectl get --raw /livez --request-timeout=10s
+  await_copy kube-apiserver $! "$remedy" copy_kubectl get --raw /livez --request-timeout=10s
 }
 
 # start_copy COMMAND [PROGRAM] serves $backup to copy_kubectl until the script ends.
