@@ -85,7 +85,12 @@ connect() {
 # woken HOST...: says for each whether it has lost all its connections
 woken() {
   for client in "$@"; do
-    eventually open "$client" 0 && echo "$client is woken" || echo "$client is deaf"
+    if eventually open "$client" 0; then
+      echo "$client is woken"
+    else
+      echo "$client is deaf"
+      tail -n 15 /run/cp-*/agent.log
+    fi
   done
 }
 
