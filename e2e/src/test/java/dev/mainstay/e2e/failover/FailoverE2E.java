@@ -73,8 +73,10 @@ class FailoverE2E {
             LONG,
             e ->
                 mainstay
-                    .kernelHolders(cluster.nodes())
-                    .equals(mainstay.holderIn(e).stream().toList()));
+                    .holderIn(e)
+                    .map(List::of)
+                    .filter(mainstay.kernelHolders(cluster.nodes())::equals)
+                    .isPresent());
   }
 
   /**
