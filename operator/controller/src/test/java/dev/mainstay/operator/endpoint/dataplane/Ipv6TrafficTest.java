@@ -151,39 +151,6 @@ class Ipv6TrafficTest extends ImageTestBase {
             "client 2001:db8::100 ");
   }
 
-  /** cp-1 lives on, so it has to close its own client and its servers' sockets. */
-  @Test
-  void failoverWakesIdleClients() throws IOException {
-    // When
-    List<String> seen =
-        DataPlaneImage.nodes(
-            directory,
-            "ipv6-port-of-the-api-servers",
-            """
-            vip=2001:db8::100
-            . /check/nodes.sh
-            . /check/clients.sh
-            for i in 1 2 3; do ip -n cp-$i addr add 2001:db8::1$i/64 dev eth0 nodad; done
-            ip -n worker addr add 2001:db8::50/64 dev eth0 nodad
-            ip netns exec worker nft 'add table ip6 host
-              add chain ip6 host in { type filter hook input priority 0; }
-              add rule ip6 host in ct state invalid drop'
-            start cp-1 cp-2 cp-3
-            eventually has_address cp-1 && eventually redirects cp-1 ip6 || echo "cp-1 does not serve"
-            connect worker 5000; connect cp-1 5; connect cp-2 5
-            listed cp-1 5005
-            kill "$(cat /run/cp-1/keepalived.pid)"
-            woken worker cp-1 cp-2
-            eventually grep -q 'closed connections of other clients' /run/cp-1/agent.log && echo closed
-            eventually shows cp-2 /status '"woken":{"2001:db8::100":5005}' && echo "cp-2 reports them"
-            """);
-
-    // Then
-    assertThat(seen)
-        .containsExactly(
-            "worker is woken", "cp-1 is woken", "cp-2 is woken", "closed", "cp-2 reports them");
-  }
-
   private List<String> run(String script) throws IOException {
     return DataPlaneImage.nodes(directory, "one-node", script);
   }

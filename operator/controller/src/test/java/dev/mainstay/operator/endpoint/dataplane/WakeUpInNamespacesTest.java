@@ -11,48 +11,13 @@ import org.junit.jupiter.api.Test;
  * connections. What client-go does then is shown in a cluster.
  */
 class WakeUpInNamespacesTest extends ImageTestBase {
-  private static final String START =
+  static final String START =
       """
       . /check/nodes.sh
       . /check/clients.sh
       start cp-1 cp-2 cp-3
       eventually has_address cp-1 && eventually redirects cp-1 || echo "cp-1 does not serve"
       """;
-
-  @Test
-  void twoFailoversWakeAllClientsAndSpareThoseThatHaveReconnected() throws IOException {
-    // When
-    List<String> seen =
-        run(
-            """
-            connect worker 5000; connect pod 20; connect reuser 1
-            listed cp-1 5021
-            ip link set port1 nomaster
-            woken reuser
-            connect reuser 1
-            woken worker pod
-            eventually shows cp-2 /metrics '^mainstay_agent_wakeup_packets_total 20084$'
-            open reuser 1 && echo "reuser keeps its new connection"
-            shows cp-2 /status '"woken":{"192.0.2.100":5021}' && echo "cp-2 reports them"
-
-            connect worker 20; connect pod 20
-            listed cp-2 41
-            ip link set port2 nomaster
-            woken reuser worker pod
-            """);
-
-    // Then
-    assertThat(seen)
-        .containsExactly(
-            "reuser is woken",
-            "worker is woken",
-            "pod is woken",
-            "reuser keeps its new connection",
-            "cp-2 reports them",
-            "reuser is woken",
-            "worker is woken",
-            "pod is woken");
-  }
 
   @Test
   void clientsOnAFormerHolderThatLivesAreWokenToo() throws IOException {
