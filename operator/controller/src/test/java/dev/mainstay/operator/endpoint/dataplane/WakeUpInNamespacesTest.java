@@ -3,6 +3,7 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * connections. What client-go does then is shown in a cluster.
  */
 class WakeUpInNamespacesTest extends ImageTestBase {
-  static final String START =
+  private static final String START =
       """
       . /check/nodes.sh
       . /check/clients.sh
@@ -24,6 +25,7 @@ class WakeUpInNamespacesTest extends ImageTestBase {
     // When
     List<String> seen =
         run(
+            directory,
             """
             connect worker 5; connect inner 5; connect cp-1 5; connect cp-2 5
             listed cp-1 15
@@ -41,6 +43,7 @@ class WakeUpInNamespacesTest extends ImageTestBase {
     // When
     List<String> seen =
         run(
+            directory,
             """
             ip link set port1 nomaster
             eventually has_address cp-2
@@ -56,7 +59,7 @@ class WakeUpInNamespacesTest extends ImageTestBase {
         .containsExactly("worker is woken", "pod is woken", "cp-1 has kept the address");
   }
 
-  private List<String> run(String script) throws IOException {
+  static List<String> run(Path directory, String script) throws IOException {
     return DataPlaneImage.nodes(directory, "port-of-the-api-servers", START + script);
   }
 }

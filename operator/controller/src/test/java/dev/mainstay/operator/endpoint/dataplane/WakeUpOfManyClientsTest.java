@@ -14,11 +14,9 @@ class WakeUpOfManyClientsTest extends ImageTestBase {
   void twoFailoversWakeAllClientsAndSpareThoseThatHaveReconnected() throws IOException {
     // When
     List<String> seen =
-        DataPlaneImage.nodes(
+        WakeUpInNamespacesTest.run(
             directory,
-            "port-of-the-api-servers",
-            WakeUpInNamespacesTest.START
-                + """
+            """
             connect worker 5000; connect pod 20; connect reuser 1
             listed cp-1 5021
             ip link set port1 nomaster
