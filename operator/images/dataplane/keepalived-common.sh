@@ -14,15 +14,17 @@ configured() {
   grep -q -s '^vrrp_instance ' "$ACTIVE"
 }
 
+# is_configured ADDRESS INTERFACE
+is_configured() {
+  grep -q -s -x -F "# mainstay instance address=$1 interface=$2" "$ACTIVE"
+}
+
 # Virtual IPs of the configuration, and those with our label, that the kernel has: "ADDRESS INTERFACE" per line
 leftovers() {
   ip -o addr show | while read -r _ interface _ address rest; do
     case " $rest " in
       *"$LABEL "* | *"$LABEL\\"*) echo "$address $interface" ;;
-      *)
-        ! grep -q -s -x -F "# mainstay instance address=$address interface=$interface" "$ACTIVE" \
-          || echo "$address $interface"
-        ;;
+      *) ! is_configured "$address" "$interface" || echo "$address $interface" ;;
     esac
   done
 }
@@ -33,8 +35,11 @@ await_takeover() {
   sleep "$(sed -n 's/^# mainstay takeover seconds=\([0-9.]*\)$/\1/p' "$ACTIVE" 2>/dev/null | grep . || echo 0.6)"
 }
 
+# Only those that the configuration does not name. keepalived removes the others when it starts, and the agent keeps
+# them unless another node answers for them.
 remove_leftovers() {
   leftovers | while read -r address interface; do
+    ! is_configured "$address" "$interface" || continue
     log "removing $address from $interface: left over from an earlier keepalived"
     ip addr del "$address" dev "$interface" || true
   done

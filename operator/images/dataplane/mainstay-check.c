@@ -4,7 +4,8 @@
  * Exit 0 when at least one of the health ports on 127.0.0.1 answers "200" to HEAD /healthz and none is
  * silent, else 1. A refused connection is a twin that is being replaced; the kernel gives its share of
  * new connections to the other one. A silent twin is frozen. It still owns a listening socket and
- * swallows its share, so the node must not hold the address.
+ * swallows its share, so the node must not hold the address. The exception is that no other node holds
+ * it either, which the agent says with the file last-resort.
  *
  * Without a fit load balancer the node may have the address all the same while FILE exists: the agent
  * makes it when no node has a load balancer that works and this node's own API server answers.
@@ -27,6 +28,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -53,6 +55,10 @@ static const char UNFIT_FILE[] = "/run/mainstay/unfit";
  * that was killed it is missing: keepalived may have counted a failure, and must hear the result soon.
  */
 static const char CALM_FILE[] = "/run/mainstay/calm";
+
+/* Counts only for a while. Then the node gives the address up again, because another one may have recovered. */
+static const char LAST_RESORT_FILE[] = "/run/mainstay/last-resort";
+enum { LAST_RESORT_SECONDS = 30 };
 
 struct twin {
   int port;
@@ -102,13 +108,21 @@ static int healthy(struct twin *twin) {
   return 0;
 }
 
+static int is_last_resort(void) {
+  struct stat file;
+  return stat(LAST_RESORT_FILE, &file) == 0 && llabs(time(NULL) - file.st_mtime) < LAST_RESORT_SECONDS;
+}
+
 static enum state look(int count, struct twin *twins) {
   enum state seen = UNFIT;
   for (int i = 0; i < count; i++) {
     if (healthy(&twins[i])) {
       seen = FIT;
     } else if (errno == EAGAIN || errno == EINPROGRESS) { /* no answer, or no connection, in time */
-      return SILENT;
+      if (!is_last_resort()) {
+        return SILENT;
+      }
+      seen = seen == FIT ? FIT : SILENT;
     }
   }
   return seen;

@@ -2,7 +2,7 @@
 # load balancer that works, and a client beside them. Sourced after it by tests that set REAL_CHECK.
 ip addr add 192.0.2.50/24 dev br0
 
-# agents: on all nodes, without any configuration yet
+# agents: on all nodes, without any configuration yet. BACK_OFF has the seconds before each restart of keepalived.
 agents() {
   for name in cp-1 cp-2 cp-3; do
     rm -f "/run/$name/keepalived.conf"
@@ -10,7 +10,12 @@ agents() {
     on "$name" haproxy -db -f /run/mainstay/servers.cfg &
     agent "$name"
     on "$name" sh -c '
-      while true; do keepalived-entrypoint.sh >>/run/mainstay/keepalived.log 2>&1; sleep 0.5; done' &
+      set -- ${BACK_OFF:-0.5}
+      while true; do
+        keepalived-entrypoint.sh >>/run/mainstay/keepalived.log 2>&1
+        sleep "$1"
+        [ $# -eq 1 ] || shift
+      done' &
   done
   await "grep -l 'no configuration of keepalived' /run/cp-?/keepalived.log | wc -l" 3
   await "ip -all netns exec ss -Hltn sport 9441 | grep -c LISTEN" 3

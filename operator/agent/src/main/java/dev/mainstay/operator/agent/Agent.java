@@ -3,13 +3,13 @@ package dev.mainstay.operator.agent;
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.Adoption;
 import dev.mainstay.operator.agent.addresses.Reannouncement;
-import dev.mainstay.operator.agent.addresses.StrayAddressCleanup;
 import dev.mainstay.operator.agent.addresses.Takeover;
 import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.config.ConfigLoader;
 import dev.mainstay.operator.agent.handover.HandoverToKeepalived;
 import dev.mainstay.operator.agent.handover.HandoverToKubeVip;
 import dev.mainstay.operator.agent.handover.KeepalivedShutdown;
+import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
@@ -18,11 +18,14 @@ import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.redirect.Redirect;
 import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.report.ReportBuilder;
+import dev.mainstay.operator.agent.watchdog.AddressGuard;
 import dev.mainstay.operator.agent.watchdog.InotifyShortage;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
 import dev.mainstay.operator.agent.watchdog.KubeVipWatchdog;
+import dev.mainstay.operator.agent.watchdog.LastResort;
 import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
@@ -58,7 +61,8 @@ public final class Agent {
   private final Adoption adoption = new Adoption();
   private final KeepalivedWatchdog watchdog;
   private final InotifyShortage inotify;
-  private final StrayAddressCleanup strays = new StrayAddressCleanup();
+  private final AddressGuard addresses;
+  private final LastResort lastResort = new LastResort();
   private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
   private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
   private final Reannouncement reannouncement = new Reannouncement();
@@ -80,7 +84,7 @@ public final class Agent {
     }
   }
 
-  public Agent(Machine machine, ConfigFolder source, HostFiles host, SourceWatch sources) {
+  public Agent(Machine machine, ConfigFolder source, HostFiles host, SourceWatch sources, Arp arp) {
     this.machine = machine;
     this.source = source;
     this.host = host;
@@ -92,7 +96,10 @@ public final class Agent {
     this.configuration =
         new ConfigLoader(machine, source, this::observe, adoption, takeover, this::guard);
     this.redirect = new Redirect(machine, this::watchKeepalived);
-    this.watchdog = new KeepalivedWatchdog(machine.label());
+    this.watchdog =
+        new KeepalivedWatchdog(
+            machine.label(), "keepalived.conf", KeepalivedWatchdog.ASK_EVERY_MILLIS);
+    this.addresses = new AddressGuard(machine, arp, watchdog, executor::carryOut);
     this.inotify = new InotifyShortage(machine);
     this.report = new ReportBuilder(source.node());
     adoption.resume(observe());
@@ -106,17 +113,14 @@ public final class Agent {
     part(keep::observe); // before keepalived gives the addresses up
     // One for all rules, because it takes a sixth of the agent's CPU time.
     NodeSnapshot snapshot = observe();
-    vrrp = snapshot.keepalived().vrrp();
     part(() -> executor.carryOut(shutdown.next(snapshot, machine.label())));
-    part(() -> executor.carryOut(watchdog.next(snapshot)));
-    part(() -> executor.carryOut(kubeVip.next(snapshot, machine.label())));
+    part(() -> guard(snapshot));
     part(() -> sources.observe(snapshot.links()));
-    boolean tracks = isKeepalivedFine() && snapshot.active().hasPeers();
+    boolean tracks = watchdog.fault().isEmpty() && snapshot.active().hasPeers();
     part(() -> inotify.next(snapshot.keepalived().parent(), tracks));
     part(() -> lend(snapshot));
     part(() -> redirect.next(snapshot));
     part(() -> standIn(redirect.standsIn(snapshot)));
-    part(() -> executor.carryOut(strays.next(snapshot, watchdog.fault())));
     part(() -> executor.carryOut(reannouncement.next(snapshot, watchdog.fault())));
     return new Findings(report(snapshot), snapshot.backends(), host.acceptedTokens());
   }
@@ -130,8 +134,9 @@ public final class Agent {
     }
   }
 
-  public boolean isKeepalivedFine() {
-    return watchdog.fault().isEmpty();
+  /** Whether {@link #watchKeepalived} has work that cannot wait for the next round. */
+  public boolean hurries() {
+    return watchdog.isSuspicious() || addresses.isProbing();
   }
 
   /**
@@ -141,20 +146,31 @@ public final class Agent {
   public void watchKeepalived() {
     boolean ended =
         vrrp.runs() && !new Task(vrrp.pid(), machine.node().processState(vrrp.pid())).runs();
-    if (ended || !watchdog.fault().isEmpty()) {
+    if (ended || hurries()) {
       guard();
     }
   }
 
   private void guard() {
     if (machine.files().active().exists()) {
-      step(
-          () -> {
-            NodeSnapshot snapshot = observe();
-            vrrp = snapshot.keepalived().vrrp();
-            executor.carryOut(watchdog.next(snapshot));
-          });
+      step(() -> guard(observe()));
     }
+  }
+
+  private void guard(NodeSnapshot snapshot) {
+    vrrp = snapshot.keepalived().vrrp();
+    addresses.look(
+        snapshot,
+        vip ->
+            snapshot
+                .active()
+                .all()
+                .vrrp(vip.address())
+                .map(Vrrp::source)
+                .filter(machine.files()::isSourceLost)
+                .isEmpty(),
+        others -> kubeVip.next(snapshot, machine.label(), others),
+        others -> lastResort.next(snapshot, others));
   }
 
   private void watchKubeVip() {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.FakeArp;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.report.HostFiles;
@@ -35,6 +36,7 @@ class AgentTest {
 
   @BeforeEach
   void start() throws IOException {
+    node.mac = "02:00:00:00:00:21";
     run = folder.resolve("run");
     vip = Files.createDirectories(folder.resolve("vip"));
     node.neighbours.put(ip("192.0.2.12"), List.of("02:00:00:00:00:12"));
@@ -48,7 +50,8 @@ class AgentTest {
             machine,
             new ConfigFolder(vip, "cp-1"),
             new HostFiles(folder.resolve("accepted"), folder.resolve("kubelet.conf")),
-            new SourceWatch(machine, _ -> {}));
+            new SourceWatch(machine, _ -> {}),
+            new FakeArp(node));
   }
 
   private void tell(String name, int generation) throws IOException {
@@ -89,6 +92,11 @@ class AgentTest {
   private void hold() throws IOException {
     begin("MASTER");
     node.add("192.0.2.100/32", "eth0");
+  }
+
+  private void keepalivedDiesAndPeerTakesOver() {
+    node.processes.clear();
+    node.neighbours.put(ip("192.0.2.100"), List.of("02:00:00:00:00:12"));
   }
 
   private String rounds(int count) {
@@ -155,9 +163,11 @@ class AgentTest {
     agent.watchKeepalived();
 
     // When
-    node.processes.clear();
+    keepalivedDiesAndPeerTakesOver();
     agent.watchKeepalived();
-    node.sleep(1000);
+    node.sleep(900);
+    agent.watchKeepalived();
+    node.sleep(100);
     assertThat(node.addresses()).as("another node needs time to take over").isNotEmpty();
     agent.watchKeepalived();
 
@@ -294,7 +304,7 @@ class AgentTest {
     Files.writeString(vip.resolve("cp-1.conf"), both);
 
     // When
-    node.processes.clear();
+    keepalivedDiesAndPeerTakesOver();
     agent.round();
 
     // Then
@@ -381,8 +391,9 @@ class AgentTest {
     hold();
 
     // When
-    node.processes.clear();
+    keepalivedDiesAndPeerTakesOver();
     rounds(2);
+    agent.watchKeepalived();
 
     // Then
     assertThat(node.addresses()).isEmpty();

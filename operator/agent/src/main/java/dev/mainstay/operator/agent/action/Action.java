@@ -29,6 +29,9 @@ public sealed interface Action {
   /** Moves a lent address from lo to its interface, where it stays as an ordinary address. */
   record Settle(Vip vip) implements Action {}
 
+  /** Renews the lifetimes of the addresses that a file in the shared folder lists. */
+  record Renew(String file) implements Action {}
+
   record Remove(AddressSelection selection, String reason) implements Action {}
 
   /** {@code name}: as the command kill understands it. */
@@ -36,6 +39,9 @@ public sealed interface Action {
 
   /** Empties the file into which keepalived writes the data that the agent asked for. */
   record ClearAnswer() implements Action {}
+
+  /** Makes keepalived's check accept one silent load balancer for 30 seconds, or ends that. */
+  record TolerateSilence(boolean tolerated) implements Action {}
 
   record Log(String message) implements Action {}
 

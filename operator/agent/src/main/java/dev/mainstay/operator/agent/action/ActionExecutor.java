@@ -39,9 +39,12 @@ public record ActionExecutor(Host machine) {
           ip("del", host(vip.address()), "lo", List.of());
         }
       }
+      case Action.Renew(String file) ->
+          machine.node().run("mainstay-renew", machine.files().folder().resolve(file).toString());
       case Action.Remove remove -> remove(remove.selection(), remove.reason());
       case Action.Signal signal -> machine.node().signal(signal.pid(), signal.name());
       case Action.ClearAnswer() -> clearAnswer();
+      case Action.TolerateSilence(boolean tolerated) -> tolerateSilence(tolerated);
       case Action.Log(String message) -> machine.log(message);
     }
   }
@@ -100,6 +103,14 @@ public record ActionExecutor(Host machine) {
       machine.log(String.join(" ", command) + ": " + output.text().strip());
     }
     return output.ok();
+  }
+
+  private void tolerateSilence(boolean tolerated) {
+    try {
+      machine.files().lastResort(tolerated);
+    } catch (IOException e) {
+      machine.log("cannot update the file last-resort for keepalived's check: " + e.getMessage());
+    }
   }
 
   private void clearAnswer() {

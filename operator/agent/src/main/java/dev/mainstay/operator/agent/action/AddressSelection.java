@@ -43,6 +43,18 @@ public sealed interface AddressSelection {
     }
   }
 
+  /** A selection without some addresses. */
+  record Except(AddressSelection selection, List<Vip> spared) implements AddressSelection {
+    public Except {
+      spared = List.copyOf(spared);
+    }
+
+    @Override
+    public boolean includes(InterfaceAddress held) {
+      return selection.includes(held) && spared.stream().noneMatch(held::is);
+    }
+  }
+
   /** An address with this prefix length, on every interface. */
   record Exactly(IpPrefix prefix) implements AddressSelection {
     @Override

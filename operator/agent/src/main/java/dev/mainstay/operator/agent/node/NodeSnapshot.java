@@ -5,6 +5,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the agent sees of its node at one moment.
@@ -34,6 +35,11 @@ public record NodeSnapshot(
 
   public VrrpState state(Vip vip) {
     return states.getOrDefault(vip.address(), new VrrpState("INIT", ""));
+  }
+
+  /** The interface on which the address belongs, if it is up. */
+  public Optional<Link> link(Vip vip) {
+    return links.stream().filter(link -> link.up() && link.name().equals(vip.nic())).findFirst();
   }
 
   /** Whether a load balancer of this node answers. */

@@ -136,10 +136,19 @@ public final class RunFolder {
   }
 
   public void standIn(boolean may) throws IOException {
-    if (may) {
-      Files.writeString(folder.resolve("stand-in"), "");
+    mark(folder.resolve("stand-in"), may);
+  }
+
+  /** Whether the node may hold addresses with one silent load balancer; see mainstay-check. */
+  public void lastResort(boolean may) throws IOException {
+    mark(folder.resolve("last-resort"), may);
+  }
+
+  private static void mark(Path file, boolean set) throws IOException {
+    if (set) {
+      Files.writeString(file, "");
     } else {
-      Files.deleteIfExists(folder.resolve("stand-in"));
+      Files.deleteIfExists(file);
     }
   }
 
@@ -236,17 +245,17 @@ public final class RunFolder {
     return track(folder.resolve("demoted-" + source), demoted);
   }
 
+  public boolean isSourceLost(IpAddress source) {
+    return "1\n".equals(read(folder.resolve("source-" + source)));
+  }
+
   public boolean isDemoted(IpAddress source) {
     return "1\n".equals(read(folder.resolve("demoted-" + source)));
   }
 
   /** Makes keepalived's library drop what it sends about a virtual IP. The file needs no room. */
   public void mute(IpAddress address, boolean muted) throws IOException {
-    if (muted) {
-      Files.writeString(muteFile(address), "");
-    } else {
-      Files.deleteIfExists(muteFile(address));
-    }
+    mark(muteFile(address), muted);
   }
 
   public boolean isMuted(IpAddress address, Time time) {

@@ -14,12 +14,16 @@ import java.util.Set;
  * All that decides whether keepalived may take an address on this node, except the port filter.
  *
  * @param enabled whether it may now
+ * @param claimed whether it was enabled, and the node has at most given way to its peers since
+ *     then. A stranger that began to answer later must not keep all nodes from taking the address
+ *     back
  * @param link the seat's interface, if it has the source address
  * @param heard whether the VRRP of the peer that has the address arrives
  */
 record Eligibility(
     AssignedAddress assignment,
     boolean enabled,
+    boolean claimed,
     Optional<Link> link,
     boolean ipvs,
     Assessment assessment,
@@ -39,8 +43,13 @@ record Eligibility(
     }
     return isCandidate()
         && !waitsForTurn()
-        && ownership.isFree(millis)
+        && ownership.isFresh(millis)
+        && (claimed || !ownership.isForeign())
         && (ownership.holder().isEmpty() || (heard && assessment.joinsHolder()));
+  }
+
+  boolean keepsClaim() {
+    return (enabled || claimed) && assessment.able();
   }
 
   private boolean isAble() {
@@ -58,7 +67,10 @@ record Eligibility(
   }
 
   boolean needsArpCheck() {
-    return !enabled && isUp() && !isEligible() && ownership.isDue(isCandidate(), millis);
+    return !enabled
+        && isUp()
+        && !isEligible()
+        && ownership.isDue(isCandidate() && (claimed || !ownership.isForeign()), millis);
   }
 
   /** The holder whose VRRP has to arrive first. */
@@ -81,7 +93,7 @@ record Eligibility(
    * @param ready whether the instance is enabled now, and keepalived works
    */
   Optional<Address> entry(boolean ready) {
-    if (ownership.isForeign()) {
+    if (ownership.isForeign() && !enabled) {
       return Optional.of(new Address(assignment.address(), State.FOREIGN, ownership.foreign()));
     }
     return assignment.use().map(_ -> new Address(assignment.address(), state(ready), ""));

@@ -10,6 +10,8 @@ import java.util.List;
  * beside keepalived, so the addresses outlast the agent, but not the pod.
  */
 final class Lifetimes {
+  static final String FILE = "lifetimes";
+
   /** As for an endpoint. It is renewed every five seconds. */
   private static final long SECONDS = 12;
 
@@ -29,7 +31,7 @@ final class Lifetimes {
       }
     }
     try {
-      new AtomicFile(host.files().folder().resolve("lifetimes"))
+      new AtomicFile(host.files().folder().resolve(FILE))
           .write(text.toString().getBytes(StandardCharsets.UTF_8));
       return true;
     } catch (IOException e) {

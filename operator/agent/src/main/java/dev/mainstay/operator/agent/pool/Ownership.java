@@ -43,13 +43,13 @@ record Ownership(String foreign, Optional<Seat> holder, long millis, int doubts)
     return !foreign.isEmpty();
   }
 
-  boolean isFree(long now) {
-    return !isForeign() && doubts == 0 && now - millis < FRESH_MILLIS;
+  boolean isFresh(long now) {
+    return doubts == 0 && now - millis < FRESH_MILLIS;
   }
 
   /** {@code wanted}: whether the node would like to take the address. */
   boolean isDue(boolean wanted, long now) {
-    int every = isForeign() ? FOREIGN_MILLIS : wanted ? FRESH_MILLIS : IDLE_MILLIS;
+    int every = wanted ? FRESH_MILLIS : isForeign() ? FOREIGN_MILLIS : IDLE_MILLIS;
     return doubts > 0 || now - millis >= every;
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,10 @@ final class PoolAgent {
   private final ProblemLog problems;
 
   private Set<IpAddress> held = Set.of();
+
+  /** See {@link Eligibility#claimed}. */
+  private Set<IpAddress> claimed = Set.of();
+
   private String watched = "";
   private String reported = "";
   private boolean hurries;
@@ -57,7 +62,7 @@ final class PoolAgent {
   PoolAgent(
       PoolHost host,
       Path root,
-      Arp arp,
+      Supplier<Arp> sockets,
       ProxyWatch proxy,
       Handovers handovers,
       HearingChecks hearing,
@@ -72,10 +77,10 @@ final class PoolAgent {
     this.sources = sources;
     this.tracks = new TrackFiles(host);
     this.loader = new PoolLoader(host, tracks, offered(root).resolve(PoolConfig.KEY));
-    this.arp = new ArpCheck(arp, host.time());
+    this.arp = new ArpCheck(sockets.get(), host.time());
     this.filters = Stream.of(Family.values()).map(family -> new PortFilter(host, family)).toList();
     this.strays = new Strays(host);
-    this.keepalived = new PoolKeepalived(host, loader);
+    this.keepalived = new PoolKeepalived(host, loader, sockets.get());
     this.problems = new ProblemLog(host::log);
     this.held = Interfaces.held(host.node().links(), loader.assignments(), tracks.enabled());
   }
@@ -114,7 +119,7 @@ final class PoolAgent {
     before.addAll(tracks.enabled());
     held = Interfaces.held(links, assignments, before);
     sources.accept(links);
-    keepalived.next(!assignments.isEmpty(), !held.isEmpty());
+    keepalived.next(!assignments.isEmpty(), held, tracks.enabled(), links);
 
     strays.remove(held, assignments, links);
     arp.collect();
@@ -127,12 +132,17 @@ final class PoolAgent {
             .map(assignment -> eligibility(assignment, links, ipvs, assessments))
             .toList();
     enable(all);
+    claimed =
+        all.stream()
+            .filter(Eligibility::keepsClaim)
+            .map(one -> one.assignment().address())
+            .collect(Collectors.toSet());
     askNetwork(all, links);
     var reports = new AddressReports(all, held, keepalived.works() ? tracks.enabled() : Set.of());
     forPeers = reports.forPeers(loader.hash());
     hurries =
         arp.awaitsReplies()
-            || keepalived.awaitsTurn()
+            || keepalived.hurries()
             || advertisements.hurries()
             || handovers.hurries()
             || all.stream().anyMatch(Eligibility::waitsForTurn)
@@ -185,6 +195,7 @@ final class PoolAgent {
     return new Eligibility(
         assignment,
         tracks.enabled().contains(assignment.address()),
+        claimed.contains(assignment.address()),
         assignment.link(links),
         ipvs,
         assessments.getOrDefault(assignment.address(), Assessment.NOT_OFFERED),

@@ -2,17 +2,24 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.Keepalived;
+import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.node.VrrpState;
+import dev.mainstay.operator.agent.watchdog.AddressGuard;
 import dev.mainstay.operator.agent.watchdog.InotifyShortage;
 import dev.mainstay.operator.agent.watchdog.KeepalivedWatchdog;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reloads, watches and stops the keepalived of a pool. */
 final class PoolKeepalived {
@@ -26,21 +33,25 @@ final class PoolKeepalived {
   private final PoolLoader loader;
   private final RunFolder files;
   private final KeepalivedWatchdog watchdog;
+  private final AddressGuard guard;
   private final InotifyShortage inotify;
   private boolean current;
   private boolean works;
   private long fineAt;
   private boolean awaitsTurn;
+  private boolean probing;
+  private boolean holds;
   private long waitingSince;
 
   /** What keepalived was told last; empty until this agent knows it. */
   private Optional<PoolConfig> running = Optional.empty();
 
-  PoolKeepalived(PoolHost host, PoolLoader loader) {
+  PoolKeepalived(PoolHost host, PoolLoader loader, Arp arp) {
     this.host = host;
     this.loader = loader;
     this.files = host.files();
-    this.watchdog = new KeepalivedWatchdog(host.slot().label(), ASK_EVERY_MILLIS);
+    this.watchdog = new KeepalivedWatchdog(host.slot().label(), Lifetimes.FILE, ASK_EVERY_MILLIS);
+    this.guard = new AddressGuard(host, arp, watchdog, this::carryOut);
     this.inotify = new InotifyShortage(host);
     this.fineAt = host.time().millis();
   }
@@ -59,9 +70,9 @@ final class PoolKeepalived {
     return current;
   }
 
-  /** Whether a reload waits for this node's {@link ReloadTurn}. */
-  boolean awaitsTurn() {
-    return awaitsTurn;
+  /** Whether a reload waits for this node's {@link ReloadTurn}, or a probe for its answer. */
+  boolean hurries() {
+    return awaitsTurn || probing;
   }
 
   /** Empty text if there is none. */
@@ -75,17 +86,21 @@ final class PoolKeepalived {
    * Does the work of one round.
    *
    * @param seated whether the node has a seat
-   * @param holds whether the kernel has an address of the pool
+   * @param held the addresses of the pool that the kernel has
+   * @param enabled those that keepalived may have
    */
-  void next(boolean seated, boolean holds) {
+  void next(boolean seated, Set<IpAddress> held, Set<IpAddress> enabled, List<Link> links) {
     long now = host.time().millis();
     Keepalived keepalived = files.keepalived(host.node());
+    holds = !held.isEmpty();
     boolean needed = seated || holds;
     if (needed) {
-      guard(
-          new NodeSnapshot(now, files.active(), false, Map.of(), keepalived, List.of(), Map.of()),
-          holds);
+      guard.look(
+          new NodeSnapshot(
+              now, files.active(), false, states(held, enabled), keepalived, links, Map.of()),
+          vip -> enabled.contains(vip.address()));
     }
+    probing = needed && guard.isProbing();
     works = needed && watchdog.fault().isEmpty();
     inotify.next(keepalived.parent(), works);
     if (works || !needed) {
@@ -117,11 +132,20 @@ final class PoolKeepalived {
         .orElse(true);
   }
 
-  private void guard(NodeSnapshot snapshot, boolean holds) {
-    // A removal starts a process, even if there is nothing to remove.
+  /** Leaves the passive addresses out, because another program of this node may have them. */
+  private Map<IpAddress, VrrpState> states(Set<IpAddress> held, Set<IpAddress> enabled) {
+    Map<IpAddress, VrrpState> states = new HashMap<>();
+    held.stream()
+        .filter(enabled::contains)
+        .forEach(one -> states.computeIfAbsent(one, files::state));
+    return states;
+  }
+
+  /** A node that holds nothing removes nothing: somebody else may have added an unused address. */
+  private void carryOut(List<Action> actions) {
     new ActionExecutor(host)
         .carryOut(
-            watchdog.next(snapshot).stream()
+            actions.stream()
                 .filter(action -> holds || !(action instanceof Action.Remove))
                 .toList());
   }

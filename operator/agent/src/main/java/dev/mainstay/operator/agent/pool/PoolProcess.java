@@ -99,7 +99,7 @@ public final class PoolProcess {
         new PoolAgent(
             host,
             root,
-            new LinuxArp(),
+            LinuxArp::new,
             proxy,
             new Handovers(health, versions, peers),
             new HearingChecks(host, new LocalNetwork(), new LinuxArp()),

@@ -54,7 +54,9 @@ public final class ReportBuilder {
 
   /** {@code now}: the node's date and time. */
   public NodeReport next(NodeSnapshot snapshot, Facts facts, String now) {
-    if (!facts.fault().equals(KeepalivedWatchdog.NOT_RUNNING)) {
+    // A keepalived that hangs can take nothing over, so it must not count as a standby.
+    boolean hangs = !facts.fault().isEmpty() && snapshot.active().hasPeers();
+    if (!hangs && !facts.fault().equals(KeepalivedWatchdog.NOT_RUNNING)) {
       stopped = null;
     } else if (stopped == null) {
       stopped = now;

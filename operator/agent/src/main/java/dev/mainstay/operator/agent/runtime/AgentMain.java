@@ -74,7 +74,8 @@ public final class AgentMain {
             new ConfigFolder(configurations, node),
             new HostFiles(
                 root.resolve("etc/mainstay/token/accepted"), root.resolve("host/kubelet.conf")),
-            sources);
+            sources,
+            new LinuxArp());
     figures = new Figures(version);
     pages =
         new NodePages(
@@ -177,7 +178,7 @@ public final class AgentMain {
 
   /** Does the work between two rounds. Returns the longest time until it is due again. */
   private long lookAround() {
-    if (agent.await() || !agent.isKeepalivedFine() || clock.millis() - closed < DYING_MILLIS) {
+    if (agent.await() || agent.hurries() || clock.millis() - closed < DYING_MILLIS) {
       return LOOK_MILLIS;
     }
     return agent.mayPass() ? WATCH_MILLIS : Long.MAX_VALUE;

@@ -5,6 +5,7 @@ import dev.mainstay.operator.agent.action.Action.Lend;
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -31,6 +33,9 @@ public final class KubeVipWatchdog {
   private static final String SILENT = "kube-vip no longer responds";
 
   private static final int FOR_EVER = Integer.MAX_VALUE;
+
+  /** The probes begin this much earlier, so that they do not delay the removal. */
+  private static final int PROBING_MILLIS = 1000;
 
   private Map<IpAddress, VrrpState> states = Map.of();
 
@@ -99,13 +104,16 @@ public final class KubeVipWatchdog {
 
   /**
    * Removes the addresses of a kube-vip that is dead or frozen, once another node can have its
-   * Lease. Routed addresses stay until the configuration no longer has them, because no other node
-   * needs them.
+   * Lease and answers for them. Routed addresses stay until the configuration no longer has them,
+   * because no other node needs them.
    */
-  public List<Action> next(NodeSnapshot snapshot, String label) {
+  public List<Action> next(NodeSnapshot snapshot, String label, Function<Vip, Verdict> others) {
     List<Action> actions = new ArrayList<>();
     for (Vip vip : snapshot.active().vips()) {
-      if (!vip.routed() && snapshot.has(vip) && isSilent(snapshot, vip)) {
+      if (!vip.routed()
+          && snapshot.has(vip)
+          && isSilent(snapshot, vip)
+          && others.apply(vip) == Verdict.TAKEN) {
         actions.add(new Remove(new Leftovers(List.of(vip), label), SILENT));
       }
     }
@@ -139,6 +147,8 @@ public final class KubeVipWatchdog {
 
   private boolean isSilent(NodeSnapshot snapshot, Vip vip) {
     long last = answered.getOrDefault(vip.network().orElse(0), snapshot.millis());
-    return vip.network().isPresent() && snapshot.hasPassed(snapshot.active().graceMillis(), last);
+    return vip.network().isPresent()
+        && !works(vip)
+        && snapshot.hasPassed(snapshot.active().graceMillis() - PROBING_MILLIS, last);
   }
 }

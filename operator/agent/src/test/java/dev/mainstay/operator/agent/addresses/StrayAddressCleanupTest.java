@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,31 +29,52 @@ class StrayAddressCleanupTest {
     "BACKUP, lo, '', false",
     "BACKUP, eth0, keepalived is unresponsive, false"
   })
-  void addressIsRemovedAfterThreeSeconds(String state, String nic, String fault, boolean removed) {
+  void addressIsRemovedAfterTwoSeconds(String state, String nic, String fault, boolean removed) {
     // When
     List<Action> actions = new ArrayList<>();
-    for (long millis = 0; millis < 3000; millis += 1000) {
+    for (long millis = 0; millis < 2000; millis += 1000) {
       actions.addAll(
-          strays.next(at(millis).state(state).has(nic, "192.0.2.100/24").observe(), fault));
+          strays.next(
+              at(millis).state(state).has(nic, "192.0.2.100/24").observe(),
+              fault,
+              _ -> Verdict.TAKEN));
     }
 
     // Then
     assertThat(actions).isEmpty();
     var removal =
         new Remove(new AddressSelection.Copies(ADDRESS, null), "keepalived does not hold it");
-    assertThat(strays.next(at(3000).state(state).has(nic, "192.0.2.100/24").observe(), fault))
+    assertThat(
+            strays.next(
+                at(2000).state(state).has(nic, "192.0.2.100/24").observe(),
+                fault,
+                _ -> Verdict.TAKEN))
         .isEqualTo(removed ? List.of(removal) : List.of());
   }
 
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN", "VACANT"})
+  void addressStaysUnlessAnotherMachineAnswers(Verdict verdict) {
+    for (long millis = 0; millis < 10_000; millis += 1000) {
+      NodeSnapshot snapshot = at(millis).state("BACKUP").has("eth0", "192.0.2.100/32").observe();
+
+      assertThat(strays.next(snapshot, "", _ -> verdict)).isEmpty();
+    }
+  }
+
   @Test
-  void addressThatIsAddedAgainGetsNewThreeSeconds() {
+  void addressThatIsAddedAgainGetsNewTwoSeconds() {
     // Given
-    strays.next(at(0).state("BACKUP").has("eth0", "192.0.2.100/24").observe(), "");
-    strays.next(at(2000).state("BACKUP").observe(), "");
+    strays.next(
+        at(0).state("BACKUP").has("eth0", "192.0.2.100/24").observe(), "", _ -> Verdict.TAKEN);
+    strays.next(at(2000).state("BACKUP").observe(), "", _ -> Verdict.TAKEN);
 
     // When
     List<Action> actions =
-        strays.next(at(3000).state("BACKUP").has("eth0", "192.0.2.100/24").observe(), "");
+        strays.next(
+            at(3000).state("BACKUP").has("eth0", "192.0.2.100/24").observe(),
+            "",
+            _ -> Verdict.TAKEN);
 
     // Then
     assertThat(actions).isEmpty();
@@ -64,7 +87,8 @@ class StrayAddressCleanupTest {
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
       SnapshotBuilder single = at(millis).with(ConfigBuilder.singleNode()).state("FAULT");
-      actions.addAll(strays.next(single.has("eth0", "192.0.2.100/24").observe(), ""));
+      actions.addAll(
+          strays.next(single.has("eth0", "192.0.2.100/24").observe(), "", _ -> Verdict.TAKEN));
     }
 
     // Then

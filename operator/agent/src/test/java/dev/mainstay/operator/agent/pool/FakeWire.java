@@ -2,24 +2,18 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.backends.Handshakes;
 import dev.mainstay.operator.agent.backends.Network;
-import dev.mainstay.operator.agent.kernel.Arp;
-import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.agent.node.FakeArp;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
 
 /** What the hearing checks of one node see. While it is deaf, its firewall drops all answers. */
-final class FakeWire implements Network, Arp {
+final class FakeWire extends FakeArp implements Network {
   boolean deaf;
-  int probes;
+  boolean unplugged;
 
-  private final PoolNode owner;
-  private final List<Reply> replies = new ArrayList<>();
   private int answers;
 
   FakeWire(PoolNode owner) {
-    this.owner = owner;
+    super(owner.node);
   }
 
   /** The counters as nft lists them. */
@@ -30,6 +24,9 @@ final class FakeWire implements Network, Arp {
 
   @Override
   public Handshakes.Result handshake(InetSocketAddress to, int timeoutMillis) {
+    if (unplugged) {
+      return Handshakes.Result.SILENT;
+    }
     answers++;
     return deaf ? Handshakes.Result.SILENT : Handshakes.Result.REFUSED;
   }
@@ -52,25 +49,5 @@ final class FakeWire implements Network, Arp {
       @Override
       public void close() {}
     };
-  }
-
-  @Override
-  public void probe(String nic, String mac, IpAddress address) {
-    probes++;
-    for (String from : owner.node.neighbours.getOrDefault(address, List.of())) {
-      replies.add(new Reply(address, from, mac));
-    }
-  }
-
-  @Override
-  public List<Reply> replies() {
-    var all = List.copyOf(replies);
-    replies.clear();
-    return all;
-  }
-
-  @Override
-  public Set<String> ownHardwareAddresses() {
-    return owner.ownHardwareAddresses();
   }
 }

@@ -170,12 +170,13 @@ class PoolAgentTest {
   }
 
   @ParameterizedTest(name = "state {0} for {1} ms: {2} addresses")
-  @CsvSource({"Z, 900, 1", "Z, 1100, 0", "T, 1100, 0", "S, 9000, 1"})
+  @CsvSource({"Z, 300, 1", "Z, 1100, 0", "T, 1100, 0", "S, 9000, 1"})
   void failedKeepalivedLosesAddresses(char state, int millis, int left) throws IOException {
     // Given
     pool.begin(USED);
     pool.node.add(HELD, "eth0");
     pool.node.processes.put(8L, state);
+    pool.node.neighbours.put(ADDRESS, List.of("02:00:00:00:00:12"));
 
     // When
     pool.run(millis);

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The agents of the nodes a, b and c with one address, which prefers them in this order. Their
@@ -36,11 +37,23 @@ final class PoolNetwork {
 
   private static final int STEP_MILLIS = 100;
 
+  /** After this time the kubelet starts a killed keepalived again. */
+  private static final int BACK_OFF_MILLIS = 10_000;
+
   /** Nodes without power. */
   final Set<String> off = new HashSet<>();
 
   /** Nodes that drop incoming VRRP. */
   final Set<String> deaf = new HashSet<>();
+
+  /** Nodes whose switch port passes nothing. */
+  private final Set<String> unplugged = new HashSet<>();
+
+  /** Nodes whose agent does not run. */
+  final Set<String> withoutAgent = new HashSet<>();
+
+  /** Other machines that answer for the address. */
+  final List<String> strangers = new ArrayList<>();
 
   /** Nodes whose kubelet delivers no configuration. */
   final Set<String> withoutKubelet = new HashSet<>();
@@ -59,10 +72,15 @@ final class PoolNetwork {
   boolean portOpen = true;
   boolean detectsPartialFailures = true;
   int requests;
+  int intervalMillis = 100;
+
+  /** For how long no node had the address. */
+  int vacantMillis;
 
   private final Map<String, PoolNode> nodes = new TreeMap<>();
   private final List<Seat> seats = new ArrayList<>();
   private final Map<String, Boolean> enabled = new HashMap<>();
+  private final Map<String, Integer> killedAt = new HashMap<>();
   private int millis;
 
   PoolNetwork(Path root) throws IOException {
@@ -70,9 +88,11 @@ final class PoolNetwork {
       var one = new PoolNode(root.resolve(name), name);
       var seat = new Seat(name, "eth0", IpAddress.of("192.0.2.2" + seats.size()));
       one.node.add(seat.source() + "/24", "eth0");
+      one.node.mac = name;
       one.node.chains.addAll(RULES);
       one.proxyAnswers.put(10256, HEALTHY);
-      one.peers = (_, to) -> one.wire.deaf ? Optional.empty() : page(to);
+      one.peers =
+          (_, to) -> one.wire.deaf || unplugged.contains(name) ? Optional.empty() : page(to);
       seats.add(seat);
       nodes.put(name, one);
     }
@@ -84,7 +104,7 @@ final class PoolNetwork {
 
   void start() throws IOException {
     for (PoolNode one : nodes.values()) {
-      seats.forEach(seat -> one.node.neighbours.put(seat.source(), List.of(seat.node())));
+      connect(one);
       one.capacity(config());
       one.run(50);
       one.startKeepalived();
@@ -106,16 +126,70 @@ final class PoolNetwork {
       for (PoolNode one : living) {
         step(one, hash);
       }
-      living.forEach(this::vrrp);
+      for (PoolNode one : living) {
+        keepalived(one);
+      }
+      vacantMillis += answering().isEmpty() ? STEP_MILLIS : 0;
     }
+  }
+
+  /** The nodes whose kernel has the address. */
+  List<String> answering() {
+    return NAMES.stream()
+        .filter(name -> !off.contains(name))
+        .filter(name -> node(name).node.links().stream().anyMatch(link -> link.has(ADDRESS)))
+        .toList();
+  }
+
+  private boolean reaches(String from, String to) {
+    return !from.equals(to) && !unplugged.contains(from) && !unplugged.contains(to);
+  }
+
+  private void connect(PoolNode one) {
+    one.wire.unplugged = unplugged.contains(one.name);
+    for (Seat seat : seats) {
+      one.node.neighbours.put(
+          seat.source(), reaches(one.name, seat.node()) ? List.of(seat.node()) : List.of());
+    }
+  }
+
+  private boolean advertises(String name) {
+    return holders.contains(name) && node(name).node.processState(8) == 'S';
+  }
+
+  private void keepalived(PoolNode one) throws IOException {
+    if (one.node.processState(8) == 'S') {
+      vrrp(one);
+    } else if (one.node.processes.isEmpty()) {
+      holders.remove(one.name);
+      if (millis - killedAt.computeIfAbsent(one.name, _ -> millis) >= BACK_OFF_MILLIS) {
+        killedAt.remove(one.name);
+        one.node.run("ip", "addr", "del", ADDRESS + "/32", "dev", "eth0");
+        one.startKeepalived();
+        one.reportState("BACKUP");
+      }
+    }
+  }
+
+  /** Connects or disconnects the switch port of a node. */
+  void plug(String name, boolean works) {
+    var _ = works ? unplugged.remove(name) : unplugged.add(name);
+    nodes.values().forEach(this::connect);
   }
 
   private void step(PoolNode one, String hash) throws IOException {
     boolean second = millis % 1000 == 0;
     one.node.sleep(STEP_MILLIS);
-    one.node.neighbours.put(ADDRESS, holders.stream().filter(n -> !n.equals(one.name)).toList());
+    if (withoutAgent.contains(one.name)) {
+      return;
+    }
+    one.node.neighbours.put(
+        ADDRESS,
+        Stream.concat(answering().stream(), strangers.stream())
+            .filter(other -> reaches(one.name, other))
+            .toList());
     one.node.outputs.put("nft list", deaf.contains(one.name) ? "packets 0" : "packets 1");
-    if (one.wire.deaf) {
+    if (one.wire.deaf || one.wire.unplugged) {
       one.node.outputs.put("nft list", one.wire.listing());
     }
     if (second || one.woken || one.agent.hurries()) {
@@ -130,15 +204,18 @@ final class PoolNetwork {
     }
   }
 
-  private void vrrp(PoolNode one) {
+  private void vrrp(PoolNode one) throws IOException {
     boolean held = holders.contains(one.name);
     boolean yields =
         !deaf.contains(one.name)
             && !one.wire.deaf
-            && holders.stream().anyMatch(other -> !held || other.compareTo(one.name) < 0);
+            && holders.stream()
+                .filter(other -> advertises(other) && reaches(other, one.name))
+                .anyMatch(other -> !held || other.compareTo(one.name) < 0);
     boolean holds = enabled.getOrDefault(one.name, false) && !yields;
     if (holds != held) {
       one.node.run("ip", "addr", holds ? "add" : "del", ADDRESS + "/32", "dev", "eth0");
+      one.reportState(holds ? "MASTER" : "BACKUP");
       one.woken = true;
       if (holds) {
         holders.add(one.name);
@@ -153,6 +230,7 @@ final class PoolNetwork {
     requests++;
     return seats.stream()
         .filter(seat -> portOpen && seat.source().equals(of) && !off.contains(seat.node()))
+        .filter(seat -> !unplugged.contains(seat.node()) && !withoutAgent.contains(seat.node()))
         .map(seat -> node(seat.node()).agent.forPeers().text())
         .findFirst();
   }
@@ -165,7 +243,7 @@ final class PoolNetwork {
             Map.of(ADDRESS, List.copyOf(serving)));
     return new PoolConfig(
             new PoolSlot(0),
-            100,
+            intervalMillis,
             NAMES,
             List.of(new Instance(ADDRESS, 60, seats)),
             List.of(use),

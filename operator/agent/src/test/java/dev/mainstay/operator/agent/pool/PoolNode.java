@@ -1,8 +1,10 @@
 package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.node.FakeArp;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -17,15 +19,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** A node of a pool with its agent, a network that answers ARP, and a kube-proxy. */
-final class PoolNode implements Arp {
+final class PoolNode {
   static final IpAddress ADDRESS = IpAddress.of("192.0.2.200");
   static final IpAddress PEER = IpAddress.of("192.0.2.12");
   static final String OWN_MAC = "02:00:00:00:00:11";
@@ -53,7 +53,6 @@ final class PoolNode implements Arp {
   /** Whether the socket for neighbour discovery fails. */
   boolean ipv6Fails;
 
-  private final List<Reply> replies = new ArrayList<>();
   private final Path root;
   private final Path run;
   private ProxyWatch proxy;
@@ -94,7 +93,7 @@ final class PoolNode implements Arp {
         new PoolAgent(
             host,
             root,
-            this,
+            this::socket,
             proxy,
             new Handovers(health, versions, watch),
             new HearingChecks(host, wire, wire),
@@ -167,25 +166,20 @@ final class PoolNode implements Arp {
     return Integer.parseInt(Files.readString(run.resolve("released-" + address)).strip()) == 1;
   }
 
-  @Override
-  public void probe(String nic, String mac, IpAddress address) throws IOException {
-    if (ipv6Fails && address.family() == Family.IPV6) {
-      throw new IOException("no IPv6");
-    }
-    node.neighbours
-        .getOrDefault(address, List.of())
-        .forEach(from -> replies.add(new Reply(address, from, mac)));
+  /** As keepalived does through its FIFO. */
+  void reportState(String state) throws IOException {
+    new RunFolder(run).remember(ADDRESS, new VrrpState(state, node.now()));
   }
 
-  @Override
-  public List<Reply> replies() {
-    List<Reply> arrived = List.copyOf(replies);
-    replies.clear();
-    return arrived;
-  }
-
-  @Override
-  public Set<String> ownHardwareAddresses() {
-    return Set.of(OWN_MAC);
+  private Arp socket() {
+    return new FakeArp(node) {
+      @Override
+      public void probe(String nic, String mac, IpAddress address) throws IOException {
+        if (ipv6Fails && address.family() == Family.IPV6) {
+          throw new IOException("no IPv6");
+        }
+        super.probe(nic, mac, address);
+      }
+    };
   }
 }

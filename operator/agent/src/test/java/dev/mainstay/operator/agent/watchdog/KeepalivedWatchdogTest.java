@@ -10,8 +10,11 @@ import dev.mainstay.operator.agent.action.Action.ClearAnswer;
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Signal;
+import dev.mainstay.operator.agent.action.AddressSelection.Except;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeepalivedWatchdogTest {
   private static final Signal ASK = new Signal(11, "36");
 
-  private final KeepalivedWatchdog watchdog = new KeepalivedWatchdog(":ms0");
+  private final KeepalivedWatchdog watchdog =
+      new KeepalivedWatchdog(":ms0", "keepalived.conf", KeepalivedWatchdog.ASK_EVERY_MILLIS);
 
   @ParameterizedTest(name = "state letters {0}: {1}")
   @CsvSource({
@@ -38,7 +42,7 @@ class KeepalivedWatchdogTest {
   })
   void processStatesShowDeadAndStoppedKeepalived(String letters, String fault) {
     // When
-    watchdog.next(at(0).processes(letters).observe());
+    next(at(0).processes(letters).observe());
 
     // Then
     assertThat(watchdog.fault()).isEqualTo(fault);
@@ -50,7 +54,7 @@ class KeepalivedWatchdogTest {
     // is late.
     for (long millis : List.of(1000L, 2000L, 2200L, 4300L, 9000L)) {
       // When
-      watchdog.next(at(millis).answered().observe());
+      next(at(millis).answered().observe());
 
       // Then
       assertThat(watchdog.fault()).as("at %d ms", millis).isEmpty();
@@ -61,7 +65,7 @@ class KeepalivedWatchdogTest {
   void keepalivedIsMuteAfterTwoSecondsWithoutAnswer() {
     List<String> faults = new ArrayList<>();
     for (long millis : List.of(1000L, 2000L, 2900L, 3000L, 4000L)) {
-      watchdog.next(at(millis).observe());
+      next(at(millis).observe());
       faults.add(watchdog.fault());
     }
 
@@ -72,7 +76,7 @@ class KeepalivedWatchdogTest {
   @Test
   void lookThatIsMillisecondsEarlyFindsKeepalivedMute() {
     // When
-    List.of(1004L, 2004L, 3003L).forEach(millis -> watchdog.next(at(millis).observe()));
+    List.of(1004L, 2004L, 3003L).forEach(millis -> next(at(millis).observe()));
 
     // Then
     assertThat(watchdog.fault()).isEqualTo("keepalived is unresponsive");
@@ -81,17 +85,17 @@ class KeepalivedWatchdogTest {
   @Test
   void roundAfterLateOneAsksAgain() {
     // Given
-    watchdog.next(at(1300).observe());
+    next(at(1300).observe());
 
     // When, Then
-    assertThat(watchdog.next(at(2000).observe())).containsExactly(ASK);
+    assertThat(next(at(2000).observe())).containsExactly(ASK);
   }
 
   @Test
   void keepalivedIsAskedAboutOnceASecond() {
-    assertThat(watchdog.next(at(1000).observe())).containsExactly(ASK);
-    assertThat(watchdog.next(at(1500).answered().observe())).containsExactly(new ClearAnswer());
-    assertThat(watchdog.next(at(1900).observe())).containsExactly(ASK);
+    assertThat(next(at(1000).observe())).containsExactly(ASK);
+    assertThat(next(at(1500).answered().observe())).containsExactly(new ClearAnswer());
+    assertThat(next(at(1900).observe())).containsExactly(ASK);
   }
 
   /** A file system without room gives keepalived no chance to answer. */
@@ -99,7 +103,7 @@ class KeepalivedWatchdogTest {
   void fullFileSystemIsNotReportedAsMuteKeepalived() {
     for (long millis = 0; millis < 10_000; millis += 1000) {
       // When
-      watchdog.next(at(millis).noRoom().observe());
+      next(at(millis).noRoom().observe());
 
       // Then
       assertThat(watchdog.fault()).isEmpty();
@@ -109,9 +113,9 @@ class KeepalivedWatchdogTest {
   @Test
   void addressesOfDeadKeepalivedAreRemovedWhenAnotherNodeCanHaveThem() {
     // When
-    List<Action> early = watchdog.next(at(0).processes("--").observe());
-    early.addAll(watchdog.next(at(900).processes("--").observe()));
-    List<Action> late = watchdog.next(at(1000).processes("--").observe());
+    List<Action> early = next(at(0).processes("--").observe());
+    early.addAll(next(at(900).processes("--").observe()));
+    List<Action> late = next(at(1000).processes("--").observe());
 
     // Then
     assertThat(early).isEmpty();
@@ -127,22 +131,22 @@ class KeepalivedWatchdogTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 6000; millis += 1000) {
-      actions.addAll(watchdog.next(at(millis).with(relaxed).processes("--").observe()));
+      actions.addAll(next(at(millis).with(relaxed).processes("--").observe()));
     }
 
     // Then
     assertThat(actions).isEmpty();
-    assertThat(watchdog.next(at(6000).with(relaxed).processes("--").observe())).hasSize(1);
+    assertThat(next(at(6000).with(relaxed).processes("--").observe())).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"TS", "ST"})
-  void stoppedKeepalivedIsKilled(String letters) {
+  void stoppedKeepalivedIsKilledAfterTenSeconds(String letters) {
     // Given
-    watchdog.next(at(0).processes(letters).observe());
+    next(at(0).processes(letters).observe());
 
     // When
-    List<Action> actions = watchdog.next(at(1000).processes(letters).observe());
+    List<Action> actions = next(at(10_000).processes(letters).observe());
 
     // Then
     assertThat(actions)
@@ -159,8 +163,7 @@ class KeepalivedWatchdogTest {
     // When
     List<Action> actions = new ArrayList<>();
     for (long millis = 0; millis < 10_000; millis += 1000) {
-      actions.addAll(
-          watchdog.next(at(millis).with(ConfigBuilder.singleNode()).processes("--").observe()));
+      actions.addAll(next(at(millis).with(ConfigBuilder.singleNode()).processes("--").observe()));
     }
 
     // Then
@@ -172,10 +175,10 @@ class KeepalivedWatchdogTest {
   void keepalivedThatTookAddressFromAnotherProgramIsGuardedToo() {
     // Given
     ConfigBuilder awaiting = keepalived().awaiting(2112);
-    watchdog.next(at(0).with(awaiting).processes("ZZ").observe());
+    next(at(0).with(awaiting).processes("ZZ").observe());
 
     // When
-    List<Action> actions = watchdog.next(at(1000).with(awaiting).processes("ZZ").observe());
+    List<Action> actions = next(at(1000).with(awaiting).processes("ZZ").observe());
 
     // Then
     assertThat(actions).containsExactly(removal("keepalived is not running"));
@@ -188,14 +191,19 @@ class KeepalivedWatchdogTest {
     for (long millis = 0; millis < 5000; millis += 1000) {
       // When
       SnapshotBuilder snapshot = at(millis).with(keepalived().awaiting(2112)).processes("--");
-      actions.addAll(watchdog.next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
+      actions.addAll(next(entrypoint ? snapshot.waiting().observe() : snapshot.observe()));
     }
 
     // Then
     assertThat(actions).isEmpty();
   }
 
+  /** The node must not hold the address. AddressGuardTest has the cases in which it may. */
+  private List<Action> next(NodeSnapshot snapshot) {
+    return watchdog.next(snapshot, _ -> false, _ -> Verdict.UNKNOWN);
+  }
+
   private static Remove removal(String reason) {
-    return new Remove(new Leftovers(List.of(VIP), ":ms0"), reason);
+    return new Remove(new Except(new Leftovers(List.of(VIP), ":ms0"), List.of()), reason);
   }
 }

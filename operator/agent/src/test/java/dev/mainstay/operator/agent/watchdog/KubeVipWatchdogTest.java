@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.AddressSelection.Leftovers;
+import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
@@ -68,8 +69,9 @@ class KubeVipWatchdogTest {
     observe(1000, true, true);
 
     // Then
-    assertThat(watch.next(observe(24_000, true, false), ":ms0")).isEmpty();
-    assertThat(watch.next(observe(25_000, true, false), ":ms0"))
+    assertThat(watch.next(observe(23_000, true, false), ":ms0", _ -> Verdict.TAKEN)).isEmpty();
+    assertThat(watch.next(observe(25_000, true, false), ":ms0", _ -> Verdict.VACANT)).isEmpty();
+    assertThat(watch.next(observe(25_000, true, false), ":ms0", _ -> Verdict.TAKEN))
         .containsExactly(
             new Remove(
                 new Leftovers(BY_ARP.config().vips(), ":ms0"), "kube-vip no longer responds"));
@@ -112,14 +114,14 @@ class KubeVipWatchdogTest {
     // Given
     NodeSnapshot before = routed(true, ROUTED);
     announce(before, 0, "");
-    assertThat(watch.next(before, ":ms0")).isEmpty();
+    assertThat(watch.next(before, ":ms0", _ -> Verdict.TAKEN)).isEmpty();
 
     // When
     NodeSnapshot after = routed(true, kubeVip("203.0.113.6", "lo"));
     announce(after, 1000, "");
 
     // Then
-    assertThat(watch.next(after, ":ms0"))
+    assertThat(watch.next(after, ":ms0", _ -> Verdict.TAKEN))
         .contains(
             new Remove(
                 new Leftovers(ROUTED.config().vips(), ":ms0"),
@@ -136,7 +138,7 @@ class KubeVipWatchdogTest {
     announce(snapshot, 0, "");
 
     // Then
-    assertThat(watch.next(snapshot, ":ms0"))
+    assertThat(watch.next(snapshot, ":ms0", _ -> Verdict.TAKEN))
         .contains(new Action.Lend(ip("203.0.113.5"), Integer.MAX_VALUE));
   }
 
