@@ -61,7 +61,7 @@ cluster() {
   done
   await "cat /run/cp-?/vrrp/$VIP | grep -c -e MASTER -e BACKUP" "$(wc -w <<<"$NODES")"
   printf '%s\n' "$DEFAULTS" 'listen client' ' bind 127.0.0.1:8080' " http-request set-header Large $LARGE" \
-    ' http-reuse never' " server api $VIP:6443 ssl verify none" >/run/client.cfg
+    ' http-reuse never' " server api $VIP:${PORT:-6443} ssl verify none" >/run/client.cfg
   haproxy -db -n 100 -f /run/client.cfg &
   sleep 5 # the agents' first rounds
   serves "$1" | grep -v -x "cp-$1 serves"
@@ -79,6 +79,18 @@ END
 
 repair() {
   ip netns exec "cp-$1" nft delete table inet fault
+}
+
+# switch_off SECONDS: the links stay up, but no frame passes
+switch_off() {
+  for i in $NODES; do ip link set "port$i" nomaster; done
+  sleep "$1"
+  for i in $NODES; do ip link set "port$i" master br0; done
+}
+
+# report NODE: what its agent tells the operator
+report() {
+  ip netns exec "cp-$1" bash -c 'exec 4<>/dev/tcp/127.0.0.1/9444; printf "GET /status HTTP/1.0\r\n\r\n" >&4; cat <&4'
 }
 
 # The node to which the client sends.
@@ -102,6 +114,17 @@ serves() {
     sleep 0.3
   done
   if ((good == 12)); then echo "cp-$1 serves"; else echo "$(request) from $(cached)" && tail -n 6 /run/cp-?/{agent.,}log; fi
+}
+
+# new_clients COUNT: one request each, with an empty neighbour cache
+new_clients() {
+  local good=0
+  for _ in $(seq "$1"); do
+    ip neigh flush to "$VIP"
+    [[ $(request) != 200 ]] || good=$((good + 1))
+    sleep 0.3
+  done
+  echo "$good of $1 work"
 }
 
 # answers NODE: the same without a quorum, when HAProxy says that no API server is ready

@@ -23,7 +23,7 @@ final class NetworkJudge {
   /** keepalived repeats its first announcements after a second. */
   private static final int ANNOUNCED_MILLIS = 2000;
 
-  private final Map<IpAddress, List<Sample>> samples = new HashMap<>();
+  private final Map<IpAddress, PeerHistory> samples = new HashMap<>();
   private final Map<IpAddress, Standing> peers = new TreeMap<>();
   private final Map<IpAddress, Long> heldSince = new HashMap<>();
   private final Map<IpAddress, Long> contestedAt = new HashMap<>();
@@ -66,6 +66,7 @@ final class NetworkJudge {
    * @param reclaimed held addresses to announce, because its mute has ended or a second holder has
    *     gone
    * @param brokenPeers by their address in this network
+   * @param blockedPeers those whose agent answers, while their port has long accepted no handshake
    * @param doubtful whether any node has trouble with another one
    */
   record Decision(
@@ -75,6 +76,7 @@ final class NetworkJudge {
       Set<IpAddress> yielded,
       Set<IpAddress> reclaimed,
       Map<IpAddress, Symptom> brokenPeers,
+      List<IpAddress> blockedPeers,
       boolean doubtful) {
     List<PartialFailure> report(long millis) {
       List<PartialFailure> found = new ArrayList<>();
@@ -99,11 +101,18 @@ final class NetworkJudge {
 
   /**
    * Handshakes with each peer in the next round. All get the same, so that they can be compared.
+   * Many are needed only to measure a loss, and not for a firewall or a dead node.
    */
   int handshakes() {
-    boolean lost =
-        samples.values().stream().flatMap(List::stream).anyMatch(s -> s.handshakes().lost() > 0);
-    return lost ? Reach.HANDSHAKES : 2;
+    if (!samples.isEmpty() && samples.values().stream().allMatch(PeerHistory::neverAnswers)) {
+      return 1;
+    }
+    boolean demotion =
+        standing.isDemoted() || peers.values().stream().anyMatch(Standing::isDemoted);
+    boolean measures =
+        samples.values().stream()
+            .anyMatch(peer -> peer.hasRecentLoss() && (demotion || !peer.keepsDropping()));
+    return measures ? Reach.HANDSHAKES : 2;
   }
 
   Decision next(VrrpNetwork network, Round round) {
@@ -111,7 +120,7 @@ final class NetworkJudge {
     long now = round.millis();
     Role role = round.role();
     Map<IpAddress, Reach> reach = new HashMap<>();
-    samples.forEach((peer, last) -> reach.put(peer, Reach.of(last)));
+    samples.forEach((peer, last) -> reach.put(peer, last.reach()));
     boolean fit = role.takesPart() && !standing.isBroken();
     Fitness fitness = !fit ? Fitness.UNFIT : now < fullUntil ? Fitness.FULL : round.fitness();
     var view = new Witness(network.source(), fitness, reach);
@@ -122,11 +131,13 @@ final class NetworkJudge {
     // A node in FAULT gets no clients anyway, and its status has the cause.
     Optional<Symptom> found =
         role.takesPart() || standing.isBroken()
-            ? diagnosis.ofSelf(self, standing.isBroken())
+            ? diagnosis.ofSelf(self, standing)
             : Optional.empty();
     boolean soleHolder = !role.held().isEmpty() && !self.contested() && !standing.isRecent(now);
     // A second holder that got its priority back would take the clients from the first one.
-    if (found.isPresent() || !self.contested() || !standing.latest().isEmpty()) {
+    if (found.isPresent()
+        || !diagnosis.isSuspectHolder(self, standing)
+        || !standing.latest().isEmpty()) {
       standing = standing.next(found, soleHolder || role.target(), now);
     }
     Set<IpAddress> muted =
@@ -138,6 +149,7 @@ final class NetworkJudge {
         muted.stream().filter(contestedAt::containsKey).collect(Collectors.toSet()),
         reclaimed(role, muted, view),
         brokenPeers(diagnosis, now),
+        blockedPeers(round.others(), self),
         Stream.concat(Stream.of(view), round.others().stream())
             .anyMatch(w -> !w.peers().values().stream().allMatch(Reach::works)));
   }
@@ -168,7 +180,7 @@ final class NetworkJudge {
     Map<IpAddress, Symptom> broken = new TreeMap<>();
     for (IpAddress peer : samples.keySet()) {
       Standing before = peers.getOrDefault(peer, Standing.GOOD);
-      Standing after = before.next(diagnosis.ofPeer(peer, before.isBroken()), false, now);
+      Standing after = before.next(diagnosis.ofPeer(peer, before), false, now);
       peers.put(peer, after);
       after
           .symptom()
@@ -178,20 +190,29 @@ final class NetworkJudge {
     return broken;
   }
 
+  /**
+   * A single peer that refuses or is full has trouble with its own program, not with a firewall.
+   */
+  private List<IpAddress> blockedPeers(List<Witness> others, Diagnosis.Self self) {
+    boolean all =
+        !self.portClosed() && samples.values().stream().allMatch(PeerHistory::neverAccepts);
+    return others.stream()
+        .filter(w -> w.fitness() != Fitness.FULL || self.portFull())
+        .map(Witness::source)
+        .filter(peer -> all || history(peer).keepsDropping())
+        .sorted()
+        .toList();
+  }
+
+  private PeerHistory history(IpAddress peer) {
+    return samples.getOrDefault(peer, PeerHistory.EMPTY);
+  }
+
   private void remember(Round round) {
     long now = round.millis();
     samples.keySet().retainAll(round.peers().keySet());
     peers.keySet().retainAll(round.peers().keySet());
-    round
-        .peers()
-        .forEach(
-            (peer, sample) -> {
-              List<Sample> last = samples.computeIfAbsent(peer, _ -> new ArrayList<>());
-              last.add(sample);
-              if (last.size() > Reach.ROUNDS) {
-                last.removeFirst();
-              }
-            });
+    round.peers().forEach((peer, sample) -> samples.put(peer, history(peer).with(sample)));
     // Before its first round, the agent knows nothing about the port.
     if (round.ownPort().refused() > 0 || closedUntil == Long.MIN_VALUE) {
       closedUntil = now + MEMORY_MILLIS;

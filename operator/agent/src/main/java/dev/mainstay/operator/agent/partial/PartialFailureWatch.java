@@ -71,8 +71,11 @@ public final class PartialFailureWatch {
   public NodeReport after(NodeReport report, List<String> digests) {
     known = new Known(machine.files().active().all(), report, digests);
     long now = machine.time().millis();
-    return report.withPartialFailures(
-        decisions.values().stream().flatMap(d -> d.report(now).stream()).toList());
+    return report
+        .withPartialFailures(
+            decisions.values().stream().flatMap(d -> d.report(now).stream()).toList())
+        .withBlockedPeers(
+            decisions.values().stream().flatMap(d -> d.blockedPeers().stream()).toList());
   }
 
   /** The page {@code /witness}; empty for a stranger. */
@@ -209,7 +212,7 @@ public final class PartialFailureWatch {
     int port = now.config().head().ports().client();
     for (int i = judge(network).handshakes(); i > 0; i--) {
       network.peers().forEach(peer -> probes.start(network.source(), peer, port));
-      if (i % 2 == 0) {
+      if (i % 2 == 1) {
         probes.start(network.source(), network.source(), port);
       }
     }

@@ -18,6 +18,9 @@ record Standing(
     Optional<Symptom> symptom, List<Symptom> latest, long lastSeen, long probationMillis) {
   static final Standing GOOD = new Standing(Optional.empty(), List.of(), 0, 0);
 
+  private static final Set<Symptom> WITNESSED =
+      Set.of(Symptom.UNREACHABLE, Symptom.LOSSY, Symptom.SMALL_ONLY);
+
   /** A node that has just returned may read what the witnesses saw before. */
   private static final int CONFIRMING_ROUNDS = 3;
 
@@ -39,6 +42,16 @@ record Standing(
 
   boolean isBroken() {
     return latest.size() >= CONFIRMING_ROUNDS;
+  }
+
+  /** Whether it was demoted for more than silence, which a switch outage causes on all nodes. */
+  boolean isProven() {
+    return symptom.filter(found -> found != Symptom.ISOLATED).isPresent();
+  }
+
+  /** Whether it was demoted for a fault that the other nodes see. */
+  boolean isWitnessed() {
+    return symptom.filter(WITNESSED::contains).isPresent();
   }
 
   /** Whether it is broken, or was a moment ago. */
@@ -63,8 +76,9 @@ record Standing(
       return new Standing(steady ? found : symptom, inARow, millis, probationMillis);
     }
     long doubled = millis - lastSeen < RELAPSE_MILLIS ? 2 * probationMillis : 0;
+    // The round in which an outage ends looks lossy, and a lossy peer loses its connections.
     return new Standing(
-        found,
+        inARow.contains(Symptom.UNREACHABLE) ? Optional.of(Symptom.UNREACHABLE) : found,
         inARow,
         millis,
         Math.clamp(doubled, FIRST_PROBATION_MILLIS, LONGEST_PROBATION_MILLIS));

@@ -9,7 +9,6 @@ import dev.mainstay.operator.testing.Seeded;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -217,23 +216,6 @@ class NetworkJudgeTest {
   }
 
   private void cause(String fault, int number) {
-    Member node = network.nodes.get(number);
-    switch (fault) {
-      case "deaf" -> network.lose(number, 1, 0);
-      case "mute" -> network.lose(number, 0, 1);
-      case "lossy" -> Stream.of(network.loss).forEach(row -> row[number] = 0.4);
-      case "slightly lossy" -> network.lose(number, 0.03, 0.03);
-      case "firewall" -> node.firewalled = true;
-      case "reject" -> node.rejects = true;
-      case "cut off" -> node.cutOff = true;
-      case "mtu" -> node.smallMtu = true;
-      case "API server down" -> node.apiServerDown = true;
-      case "backlog full" -> node.backlogFull = true;
-      case "wrong" -> node.wrong = true;
-      case "dead" -> node.dead = true;
-      case "no agent" -> node.withoutAgent = true;
-      case "overloaded" -> network.overloaded = true;
-      default -> throw new IllegalArgumentException(fault);
-    }
+    network.set(fault, number, true);
   }
 }

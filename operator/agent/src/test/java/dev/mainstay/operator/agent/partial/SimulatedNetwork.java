@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Judges on a network that loses IP packets, with models of VRRP and of a stacked etcd. Node 0 has
@@ -37,6 +38,12 @@ final class SimulatedNetwork {
   /** All health checks time out. */
   boolean overloaded;
 
+  /** Something outside the cluster answers ARP for the address. */
+  boolean stranger;
+
+  /** Rounds without an advertisement that a standby node lets pass, as its profile says. */
+  int patience;
+
   int moves;
   long millis;
   private final Random random;
@@ -44,7 +51,7 @@ final class SimulatedNetwork {
   final class Member {
     final int number;
     final IpAddress source;
-    final NetworkJudge judge = new NetworkJudge(Standing.GOOD);
+    NetworkJudge judge = new NetworkJudge(Standing.GOOD);
     final Map<Member, Map.Entry<Long, Witness>> told = new HashMap<>();
     Decision decision;
     boolean holds;
@@ -60,21 +67,51 @@ final class SimulatedNetwork {
     /** Says that node 0 answers nothing. */
     boolean wrong;
 
+    /** Its switch port passes nothing, not even ARP. */
+    boolean unplugged;
+
+    /** Its programs stand still, while its kernel answers. */
+    boolean paused;
+
+    /** Its health checks time out. */
+    boolean slow;
+
+    boolean statusBlocked;
+
+    /** Its firewall refuses one handshake a second, and drops the rest. */
+    boolean rejectsByIcmp;
+
     long servedAt;
+    private int contestedRounds;
+    private int unheardRounds;
 
     Member(int number) {
       this.number = number;
       source = ip("192.0.2.1" + number);
       holds = number == 0;
-      decision =
-          new Decision(
-              new Witness(source, Fitness.UNFIT, Map.of()),
-              Standing.GOOD,
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              Map.of(),
-              false);
+      decision = undecided(Standing.GOOD);
+    }
+
+    void restartAgent() {
+      Standing standing =
+          decision.standing().isDemoted() ? Standing.inherited(millis) : Standing.GOOD;
+      judge = new NetworkJudge(standing);
+      decision = undecided(standing);
+      told.clear();
+      servedAt = millis;
+      contestedRounds = 0;
+    }
+
+    private Decision undecided(Standing standing) {
+      return new Decision(
+          new Witness(source, Fitness.UNFIT, Map.of()),
+          standing,
+          Set.of(),
+          Set.of(),
+          Set.of(),
+          Map.of(),
+          List.of(),
+          false);
     }
 
     List<Member> others() {
@@ -82,7 +119,7 @@ final class SimulatedNetwork {
     }
 
     double delivery(Member to) {
-      return dead || to.dead ? 0 : 1 - loss[number][to.number];
+      return dead || to.dead || unplugged || to.unplugged ? 0 : 1 - loss[number][to.number];
     }
 
     double roundTrip(Member to) {
@@ -91,6 +128,7 @@ final class SimulatedNetwork {
 
     boolean isServed() {
       return !overloaded
+          && !slow
           && !cutOff
           && (nodes.size() == 1 || others().stream().anyMatch(other -> roundTrip(other) > 0.3));
     }
@@ -104,16 +142,22 @@ final class SimulatedNetwork {
     }
 
     private void vrrp() {
+      if (paused && !dead) {
+        return;
+      }
       boolean before = holds;
-      holds =
+      boolean unheard =
           !dead
               && others().stream()
                   .filter(
                       other ->
                           other.holds
+                              && !other.paused
                               && other.decision.muted().isEmpty()
                               && other.delivery(this) > 0.3)
                   .noneMatch(other -> !before || other.priority() > priority());
+      unheardRounds = unheard ? unheardRounds + 1 : 0;
+      holds = unheard && (before || unheardRounds > patience);
       moves += holds && !before ? 1 : 0;
     }
 
@@ -122,10 +166,14 @@ final class SimulatedNetwork {
       double chance =
           peer.firewalled || peer.backlogFull || (wrong && peer.number == 0) ? 0 : roundTrip(peer);
       int answered = (int) random.doubles(sent).filter(draw -> draw < chance).count();
-      int refused = peer.rejects || peer.apiServerDown ? answered : 0;
+      answered = peer.rejectsByIcmp ? Math.min(1, answered) : answered;
+      int refused = peer.rejects || peer.rejectsByIcmp || peer.apiServerDown ? answered : 0;
       // TCP makes three attempts within the timeout.
       boolean page =
-          !peer.withoutAgent && random.doubles(3).anyMatch(draw -> draw < roundTrip(peer));
+          !peer.withoutAgent
+              && !peer.paused
+              && !peer.statusBlocked
+              && random.doubles(3).anyMatch(draw -> draw < roundTrip(peer));
       if (page) {
         told.put(peer, Map.entry(millis, peer.decision.view()));
       }
@@ -153,6 +201,10 @@ final class SimulatedNetwork {
       told.values().removeIf(entry -> millis - entry.getKey() > 3000);
       servedAt = isServed() ? millis : servedAt;
       Set<IpAddress> held = holds ? Set.of(ADDRESS) : Set.of();
+      boolean second =
+          stranger || others().stream().anyMatch(other -> other.answersArp() && !other.unplugged);
+      // As in ArpWatch, a machine counts from its third reply.
+      contestedRounds = holds && second && !unplugged ? contestedRounds + 1 : 0;
       var round =
           new Round(
               millis,
@@ -163,11 +215,7 @@ final class SimulatedNetwork {
               told.values().stream().map(Map.Entry::getValue).toList(),
               isServed() ? Fitness.PROVEN : Fitness.FIT,
               millis - servedAt >= 4000,
-              new Role(
-                  true,
-                  held,
-                  others().stream().anyMatch(Member::answersArp) ? held : Set.of(),
-                  false));
+              new Role(true, held, contestedRounds >= 3 ? held : Set.of(), false));
       VrrpNetwork.of(config).forEach(network -> decision = judge.next(network, round));
     }
   }
@@ -186,10 +234,43 @@ final class SimulatedNetwork {
     }
   }
 
+  /** Begins or ends a fault of one node. */
+  void set(String fault, int number, boolean on) {
+    Member node = nodes.get(number);
+    double share = on ? 1 : 0;
+    switch (fault) {
+      case "nothing" -> {}
+      case "deaf" -> lose(number, share, 0);
+      case "mute" -> lose(number, 0, share);
+      case "lossy" -> Stream.of(loss).forEach(row -> row[number] = 0.4 * share);
+      case "slightly lossy" -> lose(number, 0.03 * share, 0.03 * share);
+      case "firewall" -> node.firewalled = on;
+      case "reject" -> node.rejects = on;
+      case "reject by ICMP" -> node.rejectsByIcmp = on;
+      case "status port blocked" -> node.statusBlocked = on;
+      case "cut off" -> node.cutOff = on;
+      case "mtu" -> node.smallMtu = on;
+      case "API server down" -> node.apiServerDown = on;
+      case "backlog full" -> node.backlogFull = on;
+      case "wrong" -> node.wrong = on;
+      case "dead" -> node.dead = on;
+      case "no agent" -> node.withoutAgent = on;
+      case "switch outage" -> node.unplugged = on;
+      case "pause" -> node.paused = on;
+      case "slow handshakes" -> node.slow = on;
+      case "overloaded" -> overloaded = on;
+      case "stranger" -> stranger = on;
+      case "agent restart" -> node.restartAgent();
+      default -> throw new IllegalArgumentException(fault);
+    }
+  }
+
   void run(int rounds) {
     for (int i = 0; i < rounds; i++) {
       millis += 1000;
-      nodes.stream().filter(node -> !node.dead && !node.withoutAgent).forEach(Member::judge);
+      nodes.stream()
+          .filter(node -> !node.dead && !node.withoutAgent && !node.paused)
+          .forEach(Member::judge);
       nodes.stream().filter(node -> node.dead).forEach(Member::vrrp);
       nodes.stream()
           .sorted(Comparator.comparingInt(node -> -node.priority()))

@@ -102,6 +102,7 @@ final class Conditions {
         tolerant.truth() == Truth.TRUE
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
+    tolerant = BlockedHandshakes.explain(tolerant, snapshot.healthyReports().values(), plan.port());
     put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, snapshot.reports()));
     Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);

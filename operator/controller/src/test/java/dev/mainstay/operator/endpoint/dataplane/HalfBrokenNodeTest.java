@@ -36,6 +36,7 @@ class HalfBrokenNodeTest extends ImageTestBase {
 
   private int nodes = 3;
   private int addresses = 1;
+  private int port = 6443;
 
   /** Slower than the default, so that a busy machine moves nothing. */
   private Timing timing = new Timing(300);
@@ -128,6 +129,30 @@ class HalfBrokenNodeTest extends ImageTestBase {
   }
 
   @Test
+  void switchOutageLeavesNothingBehindAFirewallThatBlocksTheHandshakes() throws IOException {
+    port = 7443;
+
+    assertThat(
+            run(
+                """
+            cluster 1
+            for n in 1 2 3; do fault $n "ip daddr != $VIP tcp dport 7443 drop"; done
+            sleep 5; switch_off 25; demoted
+            sleep 45; new_clients 30
+            echo "still demoted: $(grep -l 1 /run/cp-?/demoted-* | wc -l)"
+            echo "holders: $(ip -all netns exec ip -o addr show to $VIP | grep -c inet)"
+            report 1 | grep -o '"blockedPeers[^]]*]'
+            """,
+                IPV4))
+        .containsExactly(
+            "demoted: cp-1 cp-2 cp-3",
+            "30 of 30 work",
+            "still demoted: 0",
+            "holders: 1",
+            "\"blockedPeers\":[\"192.0.2.12\",\"192.0.2.13\"]");
+  }
+
+  @Test
   void apiServersDoNotSeeTheProbes() throws IOException {
     assertThat(
             run(
@@ -188,7 +213,8 @@ class HalfBrokenNodeTest extends ImageTestBase {
     }
     List<Backend> backends = each(i -> new Backend("cp-" + i, ip(IPV4 + (10 + i)), 6443));
     for (boolean on : List.of(true, false)) {
-      var spec = Specs.with(on ? "" : "failover: {detectPartialFailures: false}");
+      var spec =
+          Specs.with("port: " + port + (on ? "" : ", failover: {detectPartialFailures: false}"));
       var plan =
           new EndpointPlan("main", spec, 0, backends, instances, new Allocation(0, Map.of()));
       for (String node : plan.candidates()) {
@@ -200,8 +226,8 @@ class HalfBrokenNodeTest extends ImageTestBase {
     }
     DataPlaneImage.onHost(directory, "sh", "-ec", FakeServersTestBase.CERTIFICATES);
     String start =
-        "REAL_CHECK=1 VIP=%s100 NODES='%s'\n. /check/nodes.sh\n. /check/partial.sh\n"
-            .formatted(subnets[0], String.join(" ", each(Integer::toString)));
+        "REAL_CHECK=1 VIP=%s100 PORT=%d NODES='%s'\n. /check/nodes.sh\n. /check/partial.sh\n"
+            .formatted(subnets[0], port, String.join(" ", each(Integer::toString)));
     return DataPlaneImage.nodes(
         directory,
         "three-nodes",

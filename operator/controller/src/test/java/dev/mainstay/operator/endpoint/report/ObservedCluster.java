@@ -67,6 +67,7 @@ final class ObservedCluster {
   private Map<String, Integer> checkCodes = Map.of();
   private Layout layout = Layout.KUBEADM;
   private List<String> down = List.of();
+  private List<Integer> listening = List.of();
   private List<String> others = List.of();
 
   ObservedCluster(int nodes) {
@@ -91,7 +92,7 @@ final class ObservedCluster {
                     "eth0",
                     "02:00:00:00:00:1" + node.charAt(3),
                     prefixes("192.0.2.1" + node.charAt(3) + "/24"))),
-            List.of(),
+            listening,
             true,
             new NodeReport.Kubelet(
                 Objects.requireNonNullElse(
@@ -161,6 +162,21 @@ final class ObservedCluster {
     var failure =
         new PartialFailure(ip("192.0.2.1" + node.charAt(3)), reporter.equals(node), evidence);
     NodeReport report = sights.get(reporter).report().withPartialFailures(List.of(failure));
+    sights.put(reporter, new NodeSight(reporter, report, NOW, 0));
+    return this;
+  }
+
+  ObservedCluster listens(String node, int port) {
+    listening = List.of(port);
+    sights.put(node, sight(node, false));
+    listening = List.of();
+    return this;
+  }
+
+  /** The node accepts none of the reporter's handshakes. */
+  ObservedCluster blocked(String reporter, String node) {
+    NodeReport report =
+        sights.get(reporter).report().withBlockedPeers(List.of(ip("192.0.2.1" + node.charAt(3))));
     sights.put(reporter, new NodeSight(reporter, report, NOW, 0));
     return this;
   }

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param drained nodes with the drain guard's permit whose API server has left this node's load
  *     balancers; null from an older agent, which cannot take one out
  * @param partialFailures of this node, and of its peers as it sees them
+ * @param blockedPeers addresses of running nodes that have long accepted none of this node's
+ *     handshakes with the clients' port
  */
 public record NodeReport(
     String node,
@@ -46,7 +48,8 @@ public record NodeReport(
     Map<IpAddress, List<String>> alsoAnswering,
     List<String> excluded,
     @Nullable List<String> drained,
-    List<PartialFailure> partialFailures) {
+    List<PartialFailure> partialFailures,
+    List<IpAddress> blockedPeers) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -59,6 +62,7 @@ public record NodeReport(
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
     drained = drained == null ? null : List.copyOf(drained);
     partialFailures = partialFailures == null ? List.of() : List.copyOf(partialFailures);
+    blockedPeers = blockedPeers == null ? List.of() : List.copyOf(blockedPeers);
   }
 
   /** The report of a node that has had no virtual IP yet. */
@@ -84,6 +88,7 @@ public record NodeReport(
         Map.of(),
         List.of(),
         null,
+        List.of(),
         List.of());
   }
 
@@ -217,23 +222,28 @@ public record NodeReport(
   }
 
   public NodeReport withInterfaces(List<Nic> others) {
-    return with(others, woken, alsoAnswering, excluded, partialFailures);
+    return with(others, woken, alsoAnswering, excluded, partialFailures, blockedPeers);
   }
 
   public NodeReport withWoken(Map<IpAddress, Integer> counts) {
-    return with(interfaces, counts, alsoAnswering, excluded, partialFailures);
+    return with(interfaces, counts, alsoAnswering, excluded, partialFailures, blockedPeers);
   }
 
   public NodeReport withAlsoAnswering(Map<IpAddress, List<String>> machines) {
-    return with(interfaces, woken, machines, excluded, partialFailures);
+    return with(interfaces, woken, machines, excluded, partialFailures, blockedPeers);
   }
 
   public NodeReport withExcluded(Collection<String> nodes) {
-    return with(interfaces, woken, alsoAnswering, List.copyOf(nodes), partialFailures);
+    return with(
+        interfaces, woken, alsoAnswering, List.copyOf(nodes), partialFailures, blockedPeers);
   }
 
   public NodeReport withPartialFailures(List<PartialFailure> failures) {
-    return with(interfaces, woken, alsoAnswering, excluded, failures);
+    return with(interfaces, woken, alsoAnswering, excluded, failures, blockedPeers);
+  }
+
+  public NodeReport withBlockedPeers(List<IpAddress> peers) {
+    return with(interfaces, woken, alsoAnswering, excluded, partialFailures, peers);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
@@ -251,7 +261,8 @@ public record NodeReport(
         alsoAnswering,
         excluded,
         List.copyOf(nodes),
-        partialFailures);
+        partialFailures,
+        blockedPeers);
   }
 
   private NodeReport with(
@@ -259,7 +270,8 @@ public record NodeReport(
       Map<IpAddress, Integer> counts,
       Map<IpAddress, List<String>> machines,
       List<String> nodes,
-      List<PartialFailure> failures) {
+      List<PartialFailure> failures,
+      List<IpAddress> blocked) {
     return new NodeReport(
         node,
         vrrp,
@@ -273,7 +285,8 @@ public record NodeReport(
         machines,
         nodes,
         drained,
-        failures);
+        failures,
+        blocked);
   }
 
   public Optional<Vrrp> vrrp(IpAddress address) {

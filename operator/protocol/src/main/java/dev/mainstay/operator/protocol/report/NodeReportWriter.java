@@ -33,6 +33,7 @@ public final class NodeReportWriter {
         .with("drained", report.drained())
         .with(
             "partialFailures", report.partialFailures().isEmpty() ? null : report.partialFailures())
+        .with("blockedPeers", report.blockedPeers().isEmpty() ? null : report.blockedPeers())
         .toString();
   }
 

@@ -1,0 +1,39 @@
+package dev.mainstay.operator.endpoint.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class BlockedHandshakesTest {
+  private final ObservedCluster cluster = new ObservedCluster(3).holder("cp-1");
+
+  @Test
+  void statusNamesTheRuleAndNoConditionChanges() {
+    var before = ObservedCluster.truths(cluster.status());
+
+    var status =
+        cluster.listens("cp-2", 6443).listens("cp-3", 6443).blocked("cp-1", "cp-2").status();
+
+    assertThat(ObservedCluster.truths(status)).isEqualTo(before);
+    assertThat(message())
+        .endsWith("Allow TCP port 6443 from the control-plane nodes to 192.0.2.12: docs/ports.md.");
+  }
+
+  @Test
+  void portOnWhichNothingListensNeedsNoRule() {
+    cluster.blocked("cp-1", "cp-2");
+
+    assertThat(message()).doesNotContain("Allow");
+  }
+
+  @Test
+  void partialFailureThatWasFoundHasItsOwnMessage() {
+    cluster.listens("cp-2", 6443).blocked("cp-1", "cp-2").says("cp-2", "cp-2", "hears no peer");
+
+    assertThat(message()).contains("hears no peer").doesNotContain("Allow");
+  }
+
+  private String message() {
+    return ObservedCluster.condition(cluster.status(), "FaultTolerant").message();
+  }
+}
