@@ -6,6 +6,7 @@ import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.PartialFailures;
 import dev.mainstay.e2e.clients.Ledger;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.lab.Etcdctl;
@@ -127,6 +128,19 @@ record ChaosCluster(Mainstay mainstay, Ledger ledger, List<String> addresses) {
       clients.put("the writer on the route " + route, ledger.works(route));
     }
     return new ClusterState(holders, resources, clients);
+  }
+
+  /** The kubelet may wait five minutes before it restarts an agent. */
+  List<String> demoted() {
+    return Waiting.untilSeen(
+            "all agents answer",
+            LIMIT.multipliedBy(2),
+            Duration.ofSeconds(2),
+            new PartialFailures(mainstay)::demoted,
+            _ -> true)
+        .stream()
+        .map(LabNode::name)
+        .toList();
   }
 
   /** Returns the members' names by id. Asks etcd itself, and waits for its quorum. */

@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.chaos;
 
 import dev.mainstay.e2e.PartialFailures;
+import dev.mainstay.e2e.chaos.Fault.DeletedNode;
 import dev.mainstay.e2e.chaos.Fault.Edit;
 import dev.mainstay.e2e.chaos.Fault.Kill;
 import dev.mainstay.e2e.lab.Evidence;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Carries out rounds of faults, and runs the checks after each. The first failure ends it. */
@@ -55,6 +57,9 @@ final class ChaosRun {
     Instant end = Instant.now().plus(time);
     playPartialFault(schedule);
     check();
+    progress.accept("seed %d, switch outage".formatted(schedule.seed()));
+    playUnder(schedule.standingCondition(), Schedule.SWITCH_OUTAGE);
+    check();
     int rounds = 0;
     // The check for growth needs these rounds, also on a slow machine.
     while (rounds < Growth.FEWEST_SAMPLES - 1 || Instant.now().isBefore(end)) {
@@ -65,7 +70,12 @@ final class ChaosRun {
                   schedule.seed(),
                   rounds,
                   Math.max(0, Duration.between(Instant.now(), end).toMinutes())));
-      play(schedule.round(rounds), this::attempt);
+      List<Step> steps = schedule.round(rounds);
+      if (steps.getFirst().fault() instanceof DeletedNode) {
+        play(steps, this::attempt); // a new machine cannot join through a firewall
+      } else {
+        playUnder(schedule.standingCondition(), steps);
+      }
       check();
     }
     var growth = new Growth(samples);
@@ -73,6 +83,16 @@ final class ChaosRun {
     progress.accept(
         "seed %d PASSED %d rounds; processes checked for growth: %s"
             .formatted(schedule.seed(), rounds, growth.checked()));
+  }
+
+  /** The service must return while the condition lasts. The resources cannot, behind a firewall. */
+  private void playUnder(StandingCondition condition, List<Step> steps) {
+    progress.accept("  standing condition: " + condition);
+    injector.establish(condition);
+    play(steps, this::attempt);
+    awaitRecovery(() -> lab.state().checkService(lab.demoted()));
+    progress.accept("  clients are served, and no node is demoted; the condition ends");
+    injector.lift(condition);
   }
 
   /** After a failure the fault stays, so that the evidence shows it. */
@@ -118,7 +138,7 @@ final class ChaosRun {
   }
 
   private void check() {
-    awaitRecovery();
+    awaitRecovery(() -> lab.state().check());
     Set<String> acknowledged = lab.ledger().acknowledged();
     for (LabNode node : lab.cluster().controlPlaneNodes()) {
       Losses.writes(acknowledged, node.name(), lab.ledger().storedOn(node)).orThrow();
@@ -131,14 +151,14 @@ final class ChaosRun {
             .formatted(acknowledged.size(), processes.size()));
   }
 
-  private void awaitRecovery() {
+  private void awaitRecovery(Supplier<Findings> check) {
     Instant end = Instant.now().plus(RECOVERY);
     Set<String> shown = new HashSet<>();
     int good = 0;
     while (good < GOOD_STATES) {
       Waiting.sleep(PAUSE);
       injector.checkMembers();
-      Findings found = lab.state().check();
+      Findings found = check.get();
       good = found.lines().isEmpty() ? good + 1 : 0;
       found.lines().stream()
           .filter(shown::add)

@@ -36,15 +36,22 @@ record ClusterState(
                   ""));
 
   Findings check() {
+    List<String> found = new ArrayList<>(checkService(List.of()).lines());
+    resources.forEach(
+        (name, resource) -> problems(resource).forEach(text -> found.add(name + " " + text)));
+    return new Findings(found.stream().sorted().toList());
+  }
+
+  /** Leaves the resources out, and asks instead that no node is demoted. */
+  Findings checkService(List<String> demoted) {
     List<String> found = new ArrayList<>();
+    demoted.forEach(node -> found.add(node + " is demoted"));
     holders.forEach(
         (address, nodes) -> {
           if (nodes.size() != 1) {
             found.add("%s has %d holders: %s".formatted(address, nodes.size(), nodes));
           }
         });
-    resources.forEach(
-        (name, resource) -> problems(resource).forEach(text -> found.add(name + " " + text)));
     clients.forEach(
         (client, works) -> {
           if (!works) {

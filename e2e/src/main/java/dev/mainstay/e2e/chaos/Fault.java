@@ -20,6 +20,9 @@ sealed interface Fault {
 
   record Kill(String node, Program program) implements OnMachine {}
 
+  /** No frame passes from or to any control-plane node, while the links stay up. */
+  record SwitchOutage() implements Fault {}
+
   record Draining(String node) implements Fault {}
 
   /**

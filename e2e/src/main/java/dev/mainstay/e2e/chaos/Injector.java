@@ -11,19 +11,26 @@ import dev.mainstay.e2e.chaos.Fault.OneWayCut;
 import dev.mainstay.e2e.chaos.Fault.PacketLoss;
 import dev.mainstay.e2e.chaos.Fault.PowerLoss;
 import dev.mainstay.e2e.chaos.Fault.Program;
+import dev.mainstay.e2e.chaos.Fault.SwitchOutage;
 import dev.mainstay.e2e.lab.Faults;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.NodeReplacement;
+import dev.mainstay.e2e.lab.Parallel;
+import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Begins and ends faults, and so knows which members of etcd are alive. */
 final class Injector {
   private static final Duration ATTEMPT = Duration.ofSeconds(10);
+  private static final int STATUS_PORT = 9444;
+  private static final String NO_FIREWALL =
+      "add table ip lab_standing; delete table ip lab_standing";
 
   private final ChaosCluster lab;
   private final KubeadmCluster cluster;
@@ -34,11 +41,62 @@ final class Injector {
   /** The names by id of the members whose machines were not destroyed. */
   private final Map<String, String> living;
 
+  /** The commands for nft that the standing condition needs on each node. */
+  private String firewall = NO_FIREWALL;
+
   Injector(ChaosCluster lab) {
     this.lab = lab;
     this.cluster = lab.cluster();
     this.faults = cluster.faults();
     this.living = new HashMap<>(lab.members());
+  }
+
+  void establish(StandingCondition condition) {
+    switch (condition) {
+      case RELAXED_PROFILE -> {
+        insist("the profile is Relaxed", () -> begin(Schedule.RELAXED));
+        var _ =
+            Waiting.untilSeen(
+                "the profile is rolled out",
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(2),
+                lab.mainstay()::rolledOut,
+                done -> done);
+      }
+      case BLOCKED_HANDSHAKES -> block(Mainstay.PORT);
+      case BLOCKED_STATUS_PORT -> block(STATUS_PORT);
+    }
+  }
+
+  void lift(StandingCondition condition) {
+    switch (condition) {
+      case RELAXED_PROFILE -> end(Schedule.RELAXED);
+      case BLOCKED_HANDSHAKES, BLOCKED_STATUS_PORT -> setFirewall(NO_FIREWALL);
+    }
+  }
+
+  private void block(int port) {
+    String nodes =
+        cluster.controlPlaneNodes().stream()
+            .map(LabNode::address)
+            .collect(Collectors.joining(", "));
+    setFirewall(
+        """
+        add table ip lab_standing
+        add chain ip lab_standing in { type filter hook input priority 0; }
+        add rule ip lab_standing in iifname eth0 ip saddr { %1$s } ip daddr { %1$s } tcp dport %2$d drop
+        """
+            .formatted(nodes, port));
+  }
+
+  /** On all nodes at once, because the only node with a firewall would be demoted. */
+  private void setFirewall(String commands) {
+    firewall = commands;
+    Parallel.each(cluster.controlPlaneNodes(), this::loadFirewall);
+  }
+
+  private void loadFirewall(LabNode node) {
+    cluster.exec(node, "nft", firewall).orThrow("nft on " + node.name());
   }
 
   void begin(Fault fault) {
@@ -48,6 +106,7 @@ final class Injector {
       case OneWayCut(String node, String to) ->
           faults.dropTraffic(cluster.node(node), cluster.node(to));
       case PacketLoss(String node, int percent) -> faults.dropShare(cluster.node(node), percent);
+      case SwitchOutage _ -> Parallel.each(cluster.controlPlaneNodes(), faults::cutNetwork);
       // Faults.killProcess fails if one of the processes ends by itself at that moment.
       case Kill(String node, Program program) ->
           cluster
@@ -74,7 +133,11 @@ final class Injector {
 
   void end(Fault fault) {
     switch (fault) {
-      case PowerLoss(String node) -> faults.startNode(cluster.node(node));
+      case PowerLoss(String node) -> {
+        faults.startNode(cluster.node(node));
+        loadFirewall(cluster.node(node));
+      }
+      case SwitchOutage _ -> Parallel.each(cluster.controlPlaneNodes(), faults::restoreNetwork);
       case Freeze(String node) -> faults.unpauseNode(cluster.node(node));
       case OneWayCut cut -> faults.heal(cluster.node(cut.node()));
       case PacketLoss loss -> faults.heal(cluster.node(loss.node()));

@@ -9,6 +9,7 @@ import dev.mainstay.e2e.chaos.Fault.OneWayCut;
 import dev.mainstay.e2e.chaos.Fault.PacketLoss;
 import dev.mainstay.e2e.chaos.Fault.PowerLoss;
 import dev.mainstay.e2e.chaos.Fault.Program;
+import dev.mainstay.e2e.chaos.Fault.SwitchOutage;
 import dev.mainstay.e2e.lab.PartialFault;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,12 @@ import java.util.stream.Stream;
  */
 record Schedule(int seed) {
   static final List<String> NODES = List.of("cp-1", "cp-2", "cp-3");
+
+  static final Edit RELAXED =
+      new Edit("cpep/main", List.of("spec", "failover", "profile"), "\"Relaxed\"");
+
+  /** Long enough for every node to demote itself. */
+  static final List<Step> SWITCH_OUTAGE = Step.span(0, 25, new SwitchOutage());
 
   /** All faults of a round begin before this second, and end after it. */
   private static final int OVERLAP = 20;
@@ -45,6 +52,11 @@ record Schedule(int seed) {
   /** The fault of the round that checks during the fault. Any six seeds in a row have all. */
   PartialFault partialFault() {
     List<PartialFault> all = List.of(PartialFault.values());
+    return all.get(Math.floorMod(seed, all.size()));
+  }
+
+  StandingCondition standingCondition() {
+    List<StandingCondition> all = List.of(StandingCondition.values());
     return all.get(Math.floorMod(seed, all.size()));
   }
 
@@ -128,7 +140,7 @@ record Schedule(int seed) {
             '"' + node + '"'),
         new Edit(endpoint, List.of("spec", "paused"), "true"),
         new Edit(endpoint, List.of("spec", "failover", "preempt"), "true"),
-        new Edit(endpoint, profile, "\"Relaxed\""),
+        RELAXED,
         new Edit(endpoint, List.of("spec", "healthCheck", "fall"), "3"),
         new Edit(etcd, List.of("spec", "paused"), "true"),
         new Edit(etcd, List.of("spec", "probe", "intervalSeconds"), "5"),

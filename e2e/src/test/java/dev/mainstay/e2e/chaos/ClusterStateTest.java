@@ -4,11 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterStateTest {
+  @Test
+  void serviceCheckFindsADemotionAndIgnoresResources() {
+    var state =
+        new ClusterState(Map.of(), Map.of("lan", new ObjectMapper().createObjectNode()), Map.of());
+
+    assertThat(state.checkService(List.of("cp-1")).lines()).containsExactly("cp-1 is demoted");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

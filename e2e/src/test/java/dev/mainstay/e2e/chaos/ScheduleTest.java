@@ -25,6 +25,12 @@ class ScheduleTest {
   }
 
   @Test
+  void threeSeedsHaveEveryStandingCondition() {
+    assertThat(IntStream.rangeClosed(1, 3).mapToObj(seed -> new Schedule(seed).standingCondition()))
+        .containsExactlyInAnyOrder(StandingCondition.values());
+  }
+
+  @Test
   void stepsDependOnlyOnTheSeed() {
     assertThat(rounds(1))
         .isEqualTo(rounds(1))
