@@ -35,7 +35,8 @@ class ArchitectureTest {
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig
           AssignedAddress Fitness Ownership Eligibility FilterTable Interfaces NftFamily
           Assessment Comparison ConfigVersions FaultTexts Handover Hearing HoldTimer
-          VrrpNetwork Reach Symptom Witness Diagnosis Standing NetworkJudge\
+          Backend BackendStates CheckResult NodeProbes Readiness ServerEvidence ServerPolicy Verdict
+          VrrpNetwork Reach Symptom Witness Diagnosis Standing NetworkJudge PeerHistory\
           """
               .split("\\s"));
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.backends.ServerEvidence.Health;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.util.Collection;
 import java.util.List;
@@ -10,9 +11,10 @@ import java.util.stream.Collectors;
  * The API servers as this node's load balancers see them.
  *
  * @param down names of those that at least one load balancer considers down
+ * @param answered whether any load balancer has answered
  */
-public record BackendStates(List<Backend> all, Set<String> down) {
-  public static final BackendStates NONE = new BackendStates(List.of(), Set.of());
+public record BackendStates(List<Backend> all, Set<String> down, boolean answered) {
+  public static final BackendStates NONE = new BackendStates(List.of(), Set.of(), false);
 
   public BackendStates {
     all = List.copyOf(all);
@@ -21,15 +23,15 @@ public record BackendStates(List<Backend> all, Set<String> down) {
 
   static BackendStates of(List<Backend> all, Collection<LoadBalancer> reports) {
     return new BackendStates(
-        all, reports.stream().flatMap(lb -> lb.down().stream()).collect(Collectors.toSet()));
+        all,
+        reports.stream().flatMap(lb -> lb.down().stream()).collect(Collectors.toSet()),
+        reports.stream().anyMatch(LoadBalancer::healthy));
   }
 
-  boolean isUp(Backend backend) {
-    return !down.contains(backend.name());
-  }
-
-  /** Where the clients of this server could go. */
-  List<Backend> othersUp(Backend backend) {
-    return all.stream().filter(other -> !other.equals(backend) && isUp(other)).toList();
+  Health health(Backend backend) {
+    if (!answered) {
+      return Health.UNKNOWN;
+    }
+    return down.contains(backend.name()) ? Health.DOWN : Health.UP;
   }
 }

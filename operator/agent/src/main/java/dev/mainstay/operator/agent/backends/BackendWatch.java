@@ -30,9 +30,9 @@ public final class BackendWatch {
   private final HeldAddresses held;
   private final Network network;
   private final LoadBalancers loadBalancers;
+  private final ApiServers servers;
   private final Executor threads;
   private final Map<Backend, Watched> watched = new HashMap<>();
-  private volatile BackendStates states = BackendStates.NONE;
   private Set<String> configurations = Set.of();
   private volatile Set<IpAddress> addresses = Set.of();
 
@@ -45,11 +45,13 @@ public final class BackendWatch {
       HeldAddresses held,
       Network network,
       LoadBalancers loadBalancers,
+      ApiServers servers,
       Executor threads) {
     this.machine = machine;
     this.held = held;
     this.network = network;
     this.loadBalancers = loadBalancers;
+    this.servers = servers;
     this.threads = threads;
   }
 
@@ -59,31 +61,35 @@ public final class BackendWatch {
         reports.values().stream()
             .map(lb -> String.valueOf(lb.configHash()))
             .collect(Collectors.toSet());
-    boolean known = running.equals(configurations) && !states.all().isEmpty();
-    List<Backend> all = known ? states.all() : loadBalancers.backends();
-    configurations = running;
-    states = BackendStates.of(all, reports.values());
+    boolean known = running.equals(configurations) && !all().isEmpty();
+    List<Backend> read = known ? all() : loadBalancers.backends();
+    // Load balancers that stand still have the same servers afterwards.
+    if (!read.isEmpty()) {
+      configurations = running;
+    }
+    servers.update(BackendStates.of(read.isEmpty() ? all() : read, reports.values()));
   }
 
   /** The API servers of the load balancers, as of the last {@link #update}. */
   public List<Backend> all() {
-    return states.all();
-  }
-
-  /** The same with their health. */
-  public BackendStates states() {
-    return states;
+    return servers.states().all();
   }
 
   /** Starts the probes. Returns false if there is nothing to watch. For one thread. */
   public boolean step() {
     Set<IpAddress> now = held.get();
     boolean hasClients = !now.isEmpty() || !machine.files().active().isKeepalived();
-    List<Backend> all = hasClients ? states.all() : List.of();
+    servers.hasClients(hasClients);
+    String self = machine.files().active().node();
+    List<Backend> all =
+        hasClients ? all().stream().filter(b -> !b.name().equals(self)).toList() : List.of();
     watched.keySet().retainAll(all);
     boolean gained = !addresses.containsAll(now);
     all.forEach(backend -> watched.computeIfAbsent(backend, Watched::new).probe(gained));
     addresses = now;
+    if (hasClients && !servers.states().down().isEmpty()) {
+      servers.decide();
+    }
     return hasClients;
   }
 
@@ -99,47 +105,36 @@ public final class BackendWatch {
     }
   }
 
-  private interface Probe {
-    void run() throws IOException;
-  }
-
   private final class Watched {
     private final Backend backend;
     private final DeadNodeWatch node;
-    private final FailingServerWatch server;
     private final AtomicBoolean probing = new AtomicBoolean();
-    private final AtomicBoolean checking = new AtomicBoolean();
-    private final boolean remote;
-    private boolean wasDown;
     private final ProblemLog problems = new ProblemLog(machine.log());
 
     Watched(Backend backend) {
       this.backend = backend;
-      remote = !backend.name().equals(machine.files().active().node());
-      node = new DeadNodeWatch(machine, backend, network, loadBalancers, () -> states);
-      server = new FailingServerWatch(machine, backend, network, loadBalancers, () -> states);
+      node = new DeadNodeWatch(machine, backend, network, servers);
     }
 
     /** {@code suspected}: whether this node has just got an address, perhaps from a dead one. */
     void probe(boolean suspected) {
-      if (remote && !probing.get() && (suspected || !answers())) {
+      if (!probing.get() && (suspected || !answers())) {
         if (suspected) {
           suspects.add(backend);
         }
-        var _ = start(probing, this::investigate);
-      }
-      // One more check after the server is up again, which makes the watch forget its failure.
-      boolean down = !states.isUp(backend);
-      if ((down || wasDown) && start(checking, server::check)) {
-        wasDown = down;
+        probing.set(true);
+        threads.execute(this::investigate);
       }
     }
 
-    private void investigate() throws IOException {
+    private void investigate() {
       try {
         node.investigate(() -> suspects.remove(backend));
+      } catch (IOException e) {
+        problems.report("%s cannot be probed: %s".formatted(backend.name(), e));
       } finally {
         suspects.remove(backend);
+        probing.set(false);
       }
     }
 
@@ -150,24 +145,6 @@ public final class BackendWatch {
       } catch (IOException e) {
         return false; // the investigation says why
       }
-    }
-
-    /** Returns false if the same probe is still running. */
-    private boolean start(AtomicBoolean running, Probe probe) {
-      if (running.getAndSet(true)) {
-        return false;
-      }
-      threads.execute(
-          () -> {
-            try {
-              probe.run();
-            } catch (IOException e) {
-              problems.report("%s cannot be probed: %s".formatted(backend.name(), e));
-            } finally {
-              running.set(false);
-            }
-          });
-      return true;
     }
   }
 }

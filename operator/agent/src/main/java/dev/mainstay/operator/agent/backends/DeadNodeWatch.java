@@ -2,93 +2,45 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
-import java.util.function.Supplier;
 
 /**
- * Ends the connections to one API server when its node is dead. The health checks would need many
- * seconds, because they must not mistake a busy API server for a dead one. For one thread at a
- * time.
+ * Finds out whether the node of one API server answers. The health checks would need many seconds,
+ * because they must not mistake a busy API server for a dead one. For one thread at a time.
  */
-final class DeadNodeWatch {
+record DeadNodeWatch(Machine machine, Backend backend, Network network, ApiServers servers) {
   /** Time for one handshake before the next one starts. It is not given up. */
   private static final int STEP_MILLIS = 75;
 
-  /** The last handshake starts after 1.125 s, so one second of packet loss ends nothing. */
-  private static final int HANDSHAKES = 16;
-
-  private final Machine machine;
-  private final Backend backend;
-  private final Network network;
-  private final LoadBalancers loadBalancers;
-  private final Supplier<BackendStates> states;
-  private boolean ended;
-
-  DeadNodeWatch(
-      Machine machine,
-      Backend backend,
-      Network network,
-      LoadBalancers loadBalancers,
-      Supplier<BackendStates> states) {
-    this.machine = machine;
-    this.backend = backend;
-    this.network = network;
-    this.loadBalancers = loadBalancers;
-    this.states = states;
-  }
-
   /**
    * Whether the node answers at once. An API server logs each connection without TLS, so this uses
-   * the load balancers' port.
+   * the load balancers' port. Silence there is no evidence.
    */
   boolean answers() throws IOException {
     var answerPort = backend.host().socket(machine.slot().answerPort());
     boolean answers = network.handshake(answerPort, STEP_MILLIS) != Handshakes.Result.SILENT;
-    ended &= !answers;
+    if (answers) {
+      var _ = servers.probed(backend, true);
+    }
     return answers;
   }
 
   /**
-   * Probes for as long as the node is silent. The verdict rests on the port that the connections
-   * use, whatever a firewall does to others.
+   * Probes for as long as more silence could change the verdict. It uses the port of the
+   * connections, whatever a firewall does to others.
    *
-   * @param markedDown called when the server gets no new connections any more
+   * @param decided called when the first silence has had its effect
    */
-  void investigate(Runnable markedDown) throws IOException {
+  void investigate(Runnable decided) throws IOException {
     try (Handshakes handshakes = network.handshakes()) {
-      handshakes.start(backend.host().socket(backend.port()));
-      if (isAnswered(handshakes)) {
-        ended = false;
-      } else if (!ended && isAnotherUp()) {
-        confirm(handshakes, markedDown);
-      }
+      int unanswered;
+      do {
+        handshakes.start(backend.host().socket(backend.port()));
+        unanswered = servers.probed(backend, isAnswered(handshakes));
+        decided.run();
+      } while (unanswered > 0
+          && unanswered < ServerPolicy.OWN_LINK_HANDSHAKES
+          && !servers.isClosed(backend));
     }
-  }
-
-  private void confirm(Handshakes handshakes, Runnable markedDown) throws IOException {
-    // This costs no connection. Those that are being opened go to another server in the meantime.
-    boolean wasUp = states.get().isUp(backend);
-    loadBalancers.markDown(backend);
-    markedDown.run();
-    for (int i = 1; i < HANDSHAKES; i++) {
-      handshakes.start(backend.host().socket(backend.port()));
-      if (isAnswered(handshakes)) {
-        if (wasUp) {
-          loadBalancers.markUp(backend);
-        }
-        return;
-      }
-    }
-    if (isAnotherUp()) {
-      ended = true;
-      machine.log(
-          "node %s does not answer: closing the connections to its API server"
-              .formatted(backend.name()));
-      loadBalancers.endConnections(backend);
-    }
-  }
-
-  private boolean isAnotherUp() {
-    return !states.get().othersUp(backend).isEmpty();
   }
 
   /** Takes a whole step if nobody answers, also when a router says so at once. */

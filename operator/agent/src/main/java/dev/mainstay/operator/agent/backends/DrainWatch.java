@@ -1,20 +1,19 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Keeps clients away from the node with the drain guard's permit, as long as another node can serve
- * them. Commands are repeated, because a load balancer that starts knows none of them.
+ * Marks the API servers of the node with the drain guard's permit and of nodes that lose packets.
+ * With BGP, it also withdraws the routes of a drained node.
  */
 public final class DrainWatch {
   /** kube-vip withdraws its routes after two failed checks, which are two seconds apart. */
@@ -24,84 +23,36 @@ public final class DrainWatch {
 
   private final Machine machine;
   private final LoadBalancers loadBalancers;
+  private final ApiServers servers;
 
   /** False at first, because an earlier agent may have forbidden the routes. */
   private boolean routesAllowed;
 
   private long routesForbiddenSince = NEVER;
-  private volatile Set<String> confirmed = Set.of();
+  private volatile Set<String> drained = Set.of();
   private volatile boolean withdrawn;
 
-  public DrainWatch(Machine machine, LoadBalancers loadBalancers) {
+  public DrainWatch(Machine machine, LoadBalancers loadBalancers, ApiServers servers) {
     this.machine = machine;
     this.loadBalancers = loadBalancers;
+    this.servers = servers;
   }
 
-  /** Adds what the last step has achieved. Safe for concurrent use. */
+  /** Adds what the drain has achieved. Safe for concurrent use. */
   public NodeReport addTo(NodeReport report) {
+    List<Backend> all = servers.states().all();
+    Set<String> confirmed = new TreeSet<>(all.isEmpty() ? Set.of() : drained);
+    all.stream().filter(b -> !servers.isEmptied(b)).forEach(b -> confirmed.remove(b.name()));
     return report.withDrained(confirmed, withdrawn);
   }
 
-  /**
-   * Returns the servers that are not drained. {@link ExclusionWatch} enables or disables those. For
-   * one thread.
-   */
-  public List<Backend> step(LeavingNodes leaving, ExcludedNodes excluded, BackendStates states) {
+  /** {@code lossy}: addresses of the peers that lose packets. For one thread. */
+  public void step(LeavingNodes leaving, Set<IpAddress> lossy) {
     AgentConfig active = machine.files().active();
-    boolean anotherServes =
-        anyServes(
-            states.all().stream().filter(b -> !leaving.drained().contains(b.name())).toList(),
-            excluded,
-            states);
-    List<Backend> rest = new ArrayList<>(states.all());
-    Set<String> out = new TreeSet<>(states.all().isEmpty() ? Set.of() : leaving.drained());
-    for (Backend backend : states.all()) {
-      boolean disabled =
-          excluded.names().contains(backend.name()) || excluded.names().contains(active.node());
-      if (disabled || !leaving.drained().contains(backend.name())) {
-        continue;
-      }
-      if (anotherServes) {
-        rest.remove(backend);
-      }
-      if (!anotherServes || !loadBalancers.drain(backend)) {
-        out.remove(backend.name());
-      }
-    }
-    if (!out.equals(confirmed)) {
-      machine.log(
-          out.isEmpty()
-              ? "no API server is excluded for a drain any more"
-              : "node %s is drained: its API server receives no traffic"
-                  .formatted(String.join(", ", out)));
-    }
-    confirmed = out;
+    drained = leaving.drained();
+    servers.mark(Mark.DRAINED, backend -> leaving.drained().contains(backend.name()));
+    servers.mark(Mark.LOSSY, backend -> lossy.contains(backend.host()));
     withdrawn = active.vips().stream().anyMatch(Vip::routed) && withdraw(active, leaving);
-    return rest;
-  }
-
-  /**
-   * Also drains the servers on hosts that lose packets, as long as another one serves. Takes what
-   * {@link #step} has returned, and returns the rest.
-   */
-  public List<Backend> avoid(
-      Set<IpAddress> hosts, List<Backend> usable, ExcludedNodes excluded, BackendStates states) {
-    List<Backend> rest =
-        usable.stream()
-            .filter(b -> !hosts.contains(b.host()) || excluded.names().contains(b.name()))
-            .toList();
-    if (rest.equals(usable)
-        || excluded.names().contains(machine.files().active().node())
-        || !anyServes(rest, excluded, states)) {
-      return usable;
-    }
-    usable.stream().filter(backend -> !rest.contains(backend)).forEach(loadBalancers::drain);
-    return rest;
-  }
-
-  private static boolean anyServes(
-      List<Backend> servers, ExcludedNodes excluded, BackendStates states) {
-    return servers.stream().anyMatch(b -> states.isUp(b) && !excluded.names().contains(b.name()));
   }
 
   /** Returns whether kube-vip has had the time to withdraw this node's routes. */

@@ -1,34 +1,27 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Keeps clients away from API servers that have the data of another cluster. Health checks cannot
- * do that, because such a server is ready.
+ * Marks the API servers that have the data of another cluster. Health checks cannot find them,
+ * because such a server is ready.
  *
  * <p>An excluded node also gives up the virtual IPs, because its pods follow that other data. Its
  * load balancers use no API server at all, so kube-vip loses its Lease and withdraws its routes.
  */
 public final class ExclusionWatch {
   private final Machine machine;
-  private final LoadBalancers loadBalancers;
+  private final ApiServers servers;
   private final Consumer<Boolean> selfExcluded;
-
-  /** Servers known to be in use. An earlier agent may have left any other one disabled. */
-  private final Set<Backend> enabled = new HashSet<>();
-
   private volatile ExcludedNodes excluded = ExcludedNodes.NONE;
 
   /** {@code selfExcluded}: tells keepalived whether this node is excluded. */
-  public ExclusionWatch(
-      Machine machine, LoadBalancers loadBalancers, Consumer<Boolean> selfExcluded) {
+  public ExclusionWatch(Machine machine, ApiServers servers, Consumer<Boolean> selfExcluded) {
     this.machine = machine;
-    this.loadBalancers = loadBalancers;
+    this.servers = servers;
     this.selfExcluded = selfExcluded;
   }
 
@@ -37,26 +30,14 @@ public final class ExclusionWatch {
     return excluded;
   }
 
-  /**
-   * Repeats the commands for excluded servers, because a load balancer that starts uses all of
-   * them. For one thread.
-   */
-  public void step(ExcludedNodes now, List<Backend> backends) {
+  /** For one thread. */
+  public void step(ExcludedNodes now) {
     if (!now.equals(excluded)) {
       machine.log(describe(now));
     }
     boolean self = now.names().contains(machine.files().active().node());
     selfExcluded.accept(self);
-    enabled.retainAll(backends);
-    for (Backend backend : backends) {
-      if (self || now.names().contains(backend.name())) {
-        enabled.remove(backend);
-        loadBalancers.disable(backend);
-        loadBalancers.endConnections(backend);
-      } else if (!enabled.contains(backend) && loadBalancers.enable(backend)) {
-        enabled.add(backend);
-      }
-    }
+    servers.mark(Mark.FOREIGN, backend -> self || now.names().contains(backend.name()));
     excluded = now;
   }
 

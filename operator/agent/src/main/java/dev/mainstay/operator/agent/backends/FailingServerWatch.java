@@ -1,96 +1,82 @@
 package dev.mainstay.operator.agent.backends;
 
-import dev.mainstay.operator.agent.node.Machine;
-import java.io.IOException;
+import dev.mainstay.operator.agent.node.Time;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /**
- * Ends the connections to one API server that runs but cannot serve, for example without its etcd
- * member. It still answers the pings of its clients, so they would stay. For one thread.
- *
- * <p>While etcd has no leader, all servers fail, and ending connections helps nobody. The load
- * balancers notice that at different times, so a server that they consider up proves nothing. This
- * class makes checks of its own.
+ * Makes the health checks that a decision needs. A server that runs but cannot serve still answers
+ * the pings of its clients, so they would stay. The load balancers check each server at another
+ * time, and take a slow TLS handshake for a failure, so their results prove nothing. Safe for
+ * concurrent use.
  */
 final class FailingServerWatch {
-  /** Servers recover within this time of each other after an election or a lost quorum. */
-  static final int FAILING_MILLIS = 5000;
+  /** A little below a second, so that each of the agent's rounds gets a check. */
+  private static final int PAUSE_MILLIS = 900;
 
-  private static final int HANDSHAKE_MILLIS = 200;
-  static final Duration SHORT_CHECK = Duration.ofMillis(400);
-  private static final long NEVER = -1;
+  /** The first check tells a slow server from a failing one. The others must not delay the end. */
+  private static final Duration NEXT_CHECK = Duration.ofMillis(2200);
 
-  private final Machine machine;
-  private final Backend backend;
-  private final Network network;
+  private final Time time;
   private final LoadBalancers loadBalancers;
-  private final Supplier<BackendStates> states;
+  private final Executor threads;
+  private final Runnable onResult;
+  private final Set<Backend> running = ConcurrentHashMap.newKeySet();
+  private final Map<Backend, CheckResult> results = new ConcurrentHashMap<>();
 
-  /** Since when the server fails while another one is ready. */
-  private long since = NEVER;
-
-  private boolean ended;
-
-  FailingServerWatch(
-      Machine machine,
-      Backend backend,
-      Network network,
-      LoadBalancers loadBalancers,
-      Supplier<BackendStates> states) {
-    this.machine = machine;
-    this.backend = backend;
-    this.network = network;
+  FailingServerWatch(Time time, LoadBalancers loadBalancers, Executor threads, Runnable onResult) {
+    this.time = time;
     this.loadBalancers = loadBalancers;
-    this.states = states;
+    this.threads = threads;
+    this.onResult = onResult;
   }
 
-  /** Does nothing while the load balancers consider the server up. May take some seconds. */
-  void check() throws IOException {
-    BackendStates now = states.get();
-    if (now.isUp(backend) || now.othersUp(backend).isEmpty()) {
-      reset();
-      return;
-    }
-    if (ended) {
-      return; // it gets no new connections while another one is up
-    }
-    if (now.othersUp(backend).stream().noneMatch(this::isReady)) {
-      reset();
-      return;
-    }
-    long begun = machine.time().millis();
-    // The first check tells a slow server from a failing one. The others must not delay the end.
-    Duration timeout = since == NEVER ? LoadBalancers.LONGEST_CHECK : SHORT_CHECK;
-    if (Readiness.of(loadBalancers.check(backend, timeout), isRefused(network, backend))
-        != Readiness.FAILING) {
-      reset();
-      return;
-    }
-    since = since == NEVER ? begun : since;
-    if (machine.time().millis() - since >= FAILING_MILLIS) {
-      ended = true;
-      machine.log(
-          "the API server of %s has failed for %d s while another one was ready: closing its connections"
-              .formatted(backend.name(), FAILING_MILLIS / 1000));
-      // One of the load balancers may not have noticed yet, and would send the clients back.
-      loadBalancers.markDown(backend);
-      loadBalancers.endConnections(backend);
+  CheckResult last(Backend backend) {
+    return results.getOrDefault(backend, CheckResult.NONE);
+  }
+
+  void retain(Collection<Backend> backends) {
+    results.keySet().retainAll(backends);
+  }
+
+  /** Starts the checks that are due, without waiting. */
+  void start(Set<Backend> backends) {
+    for (Backend backend : backends) {
+      if (time.millis() - last(backend).begun() >= PAUSE_MILLIS && running.add(backend)) {
+        try {
+          threads.execute(() -> check(backend));
+        } catch (RuntimeException | OutOfMemoryError e) {
+          running.remove(backend); // the node has no room for another thread now
+          throw e;
+        }
+      }
     }
   }
 
-  private void reset() {
-    since = NEVER;
-    ended = false;
+  private void check(Backend backend) {
+    try {
+      long begun = time.millis();
+      boolean failed = last(backend).is(Readiness.FAILING, begun);
+      note(backend, ask(backend, failed ? NEXT_CHECK : LoadBalancers.LONGEST_CHECK), begun);
+    } finally {
+      running.remove(backend);
+    }
+    onResult.run();
   }
 
-  private boolean isReady(Backend other) {
-    return Readiness.of(loadBalancers.check(other, LoadBalancers.LONGEST_CHECK), false)
-        == Readiness.READY;
+  /** Makes one check on the caller's thread, and does not note its result. */
+  Readiness ask(Backend backend, Duration timeout) {
+    long begun = time.millis();
+    String answer = loadBalancers.check(backend, timeout);
+    return Readiness.of(answer, time.millis() - begun, timeout.toMillis());
   }
 
-  static boolean isRefused(Network network, Backend backend) throws IOException {
-    return network.handshake(backend.host().socket(backend.port()), HANDSHAKE_MILLIS)
-        == Handshakes.Result.REFUSED;
+  /** Notes a check that has just ended. */
+  void note(Backend backend, Readiness found, long begun) {
+    results.compute(backend, (_, _) -> last(backend).after(found, begun, time.millis()));
   }
 }

@@ -78,8 +78,8 @@ public final class Haproxies implements LoadBalancers {
   }
 
   @Override
-  public void disable(Backend backend) {
-    PROXIES.forEach(proxy -> command("maint", proxy, backend));
+  public boolean disable(Backend backend) {
+    return inBothProxies("maint", backend);
   }
 
   @Override
@@ -89,8 +89,7 @@ public final class Haproxies implements LoadBalancers {
         servers -> servers.contains(backend),
         port ->
             command(port, "drain", "apiservers", name)
-                && command(port, "ready", "last-resort", name) // it may have been disabled
-                && PROXIES.stream().allMatch(proxy -> command(port, "shutdown", proxy, name)));
+                && command(port, "ready", "last-resort", name)); // it may have been disabled
   }
 
   @Override
@@ -101,9 +100,13 @@ public final class Haproxies implements LoadBalancers {
 
   @Override
   public boolean enable(Backend backend) {
+    return inBothProxies("ready", backend);
+  }
+
+  private boolean inBothProxies(String action, Backend backend) {
     return isTakenByAll(
         servers -> servers.contains(backend),
-        port -> PROXIES.stream().allMatch(proxy -> command(port, "ready", proxy, backend.name())));
+        port -> PROXIES.stream().allMatch(proxy -> command(port, action, proxy, backend.name())));
   }
 
   /** One that does not listen has neither state nor clients. One that is frozen has both. */
@@ -121,8 +124,8 @@ public final class Haproxies implements LoadBalancers {
   }
 
   @Override
-  public void endConnections(Backend backend) {
-    PROXIES.forEach(proxy -> command("shutdown", proxy, backend));
+  public boolean endConnections(Backend backend) {
+    return inBothProxies("shutdown", backend);
   }
 
   private void command(String action, String proxy, Backend backend) {

@@ -3,7 +3,10 @@ package dev.mainstay.operator.agent.backends;
 import java.time.Duration;
 import java.util.List;
 
-/** Both load balancers of this node. Tests have a fake. */
+/**
+ * Both load balancers of this node. A command returns false if one of them may have missed it.
+ * Tests have a fake.
+ */
 public interface LoadBalancers {
   /** HAProxy ends a check sooner, after spec.healthCheck.timeoutMillis. */
   Duration LONGEST_CHECK = Duration.ofSeconds(40);
@@ -21,26 +24,17 @@ public interface LoadBalancers {
   void markUp(Backend backend);
 
   /** No new connection goes to the server, whatever its health, not even as the last resort. */
-  void disable(Backend backend);
+  boolean disable(Backend backend);
 
-  /**
-   * Ends all connections to the server, and gives it new ones only as the last resort. Its health
-   * checks go on. Returns false if a load balancer may have missed it.
-   */
+  /** The server gets new connections only as the last resort. Its health checks go on. */
   boolean drain(Backend backend);
 
-  /**
-   * With BGP: sets whether kube-vip may announce the virtual IPs. Returns false if a load balancer
-   * may have missed it.
-   */
+  /** With BGP: sets whether kube-vip may announce the virtual IPs. */
   boolean allowRoutes(boolean allowed);
 
-  /**
-   * Takes {@link #disable} and {@link #drain} back. Returns false if a load balancer may have
-   * missed it.
-   */
+  /** Takes {@link #disable} and {@link #drain} back. */
   boolean enable(Backend backend);
 
   /** Ends all connections to the server. */
-  void endConnections(Backend backend);
+  boolean endConnections(Backend backend);
 }

@@ -6,29 +6,40 @@ import dev.mainstay.operator.agent.node.HttpResponses;
 enum Readiness {
   READY,
 
-  /** It finishes the requests that it has, and then closes their connections itself. */
-  SHUTTING_DOWN,
+  /** It wants credentials for the check. The load balancers take it for ready. */
+  UNAUTHORIZED,
 
-  /** It refuses the check, so it may be ready. */
+  /** It shuts down and closes its connections itself, or the check has proven nothing. */
   UNKNOWN,
 
   FAILING;
+
+  /** Just below the shortest time that the load balancers wait for the TLS handshake of a check. */
+  private static final int HANDSHAKE_MILLIS = 1900;
 
   /**
    * Judges a check. Without credentials, {@code /readyz/shutdown} is forbidden, but a failing
    * {@code /readyz} lists its parts.
    *
+   * <p>HAProxy answers 503 if it gets no TLS connection. If that comes early, the server has closed
+   * its port to shut down, has a bad certificate, or is slower than an older configuration allows.
+   * Its open connections may work in each case.
+   *
    * @param answer with its head; empty text if there was none
-   * @param refused whether the server's port refuses connections. A server closes its port when it
-   *     begins to shut down, and a server that has crashed has no connections
+   * @param tookMillis duration of the check
+   * @param limitMillis how long the agent would have waited
    */
-  static Readiness of(String answer, boolean refused) {
+  static Readiness of(String answer, long tookMillis, long limitMillis) {
     if (HttpResponses.ok(answer)) {
       return READY;
     }
-    if (refused || answer.contains("[-]shutdown ") || answer.contains("is shutting down")) {
-      return SHUTTING_DOWN;
+    if (answer.startsWith(" 401", 8)) {
+      return UNAUTHORIZED;
     }
-    return answer.startsWith(" 401", 8) || answer.startsWith(" 403", 8) ? UNKNOWN : FAILING;
+    boolean shutsDown = answer.contains("[-]shutdown ") || answer.contains("is shutting down");
+    boolean gaveUpEarly =
+        (answer.isEmpty() || answer.startsWith(" 503", 8))
+            && tookMillis < Math.min(limitMillis, HANDSHAKE_MILLIS);
+    return shutsDown || gaveUpEarly || answer.startsWith(" 403", 8) ? UNKNOWN : FAILING;
   }
 }

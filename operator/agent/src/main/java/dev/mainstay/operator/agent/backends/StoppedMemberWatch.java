@@ -1,17 +1,14 @@
 package dev.mainstay.operator.agent.backends;
 
-import dev.mainstay.operator.agent.node.Machine;
-import java.io.IOException;
+import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
+import dev.mainstay.operator.agent.node.Time;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
- * Checks an API server as soon as the etcd member on its node refuses connections, and ends its
- * connections if it cannot serve. The cause is known, so this needs less proof than {@link
- * FailingServerWatch}. It also runs on nodes without a virtual IP, because their kube-vip is a
- * client too.
+ * Checks an API server as soon as the etcd member on its node refuses connections. It also runs on
+ * nodes without a virtual IP, because their kube-vip is a client too.
  */
 public final class StoppedMemberWatch {
   /**
@@ -23,25 +20,17 @@ public final class StoppedMemberWatch {
   /** It asks etcd once a second, so a failure that an election left behind is gone by then. */
   private static final Duration FAILING = Duration.ofMillis(1100);
 
+  private static final Duration QUICK = Duration.ofMillis(ServerPolicy.QUICK_MILLIS);
   private static final int PAUSE_MILLIS = 200;
 
-  private final Machine machine;
-  private final Network network;
-  private final LoadBalancers loadBalancers;
-  private final Supplier<BackendStates> states;
+  private final Time time;
+  private final ApiServers servers;
   private final Executor threads;
   private volatile Set<String> refusing = Set.of();
 
-  public StoppedMemberWatch(
-      Machine machine,
-      Network network,
-      LoadBalancers loadBalancers,
-      Supplier<BackendStates> states,
-      Executor threads) {
-    this.machine = machine;
-    this.network = network;
-    this.loadBalancers = loadBalancers;
-    this.states = states;
+  public StoppedMemberWatch(Time time, ApiServers servers, Executor threads) {
+    this.time = time;
+    this.servers = servers;
     this.threads = threads;
   }
 
@@ -49,53 +38,46 @@ public final class StoppedMemberWatch {
   public void step(Set<String> now) {
     Set<String> before = refusing;
     refusing = now;
-    for (Backend backend : states.get().all()) {
+    servers.mark(Mark.MEMBER_REFUSES, backend -> now.contains(backend.name()));
+    for (Backend backend : servers.states().all()) {
       if (now.contains(backend.name()) && !before.contains(backend.name())) {
         threads.execute(() -> watch(backend));
       }
     }
   }
 
+  /** It goes on after a closing, because a repeated good result may bring the server back. */
   private void watch(Backend backend) {
-    long end = machine.time().millis() + WATCH_MILLIS;
-    boolean ended = false;
-    try {
-      while (machine.time().millis() < end) {
-        if (isSuspect(backend, ended) && failsAlone(backend) && isSuspect(backend, ended)) {
-          ended = true;
-          machine.log(
-              "the API server of %s has lost its etcd member while another one is ready: closing its connections"
-                  .formatted(backend.name()));
-          loadBalancers.markDown(backend);
-          loadBalancers.endConnections(backend);
-        }
-        machine.time().sleep(PAUSE_MILLIS);
+    long end = time.millis() + WATCH_MILLIS;
+    while (time.millis() < end) {
+      if (refusing.contains(backend.name()) && !servers.isClosed(backend) && failsTwice(backend)) {
+        servers.failedWithoutMember(backend);
+        askOthers(backend);
       }
-    } catch (IOException e) {
-      machine.log("%s cannot be probed: %s".formatted(backend.name(), e));
+      time.sleep(PAUSE_MILLIS);
     }
   }
 
-  /** A repeated good result may bring the server back into the load balancers. */
-  private boolean isSuspect(Backend backend, boolean ended) {
-    return refusing.contains(backend.name()) && (!ended || states.get().isUp(backend));
-  }
-
-  /** The other server must answer quickly, so that a cluster that is only slow loses nothing. */
-  private boolean failsAlone(Backend backend) throws IOException {
-    long again = machine.time().millis() + FAILING.toMillis();
-    if (check(backend, FAILING) != Readiness.FAILING) {
+  private boolean failsTwice(Backend backend) {
+    long again = time.millis() + FAILING.toMillis();
+    if (servers.checks().ask(backend, FAILING) != Readiness.FAILING) {
       return false;
     }
-    machine.time().sleep(Math.max(0, again - machine.time().millis()));
-    return check(backend, FailingServerWatch.SHORT_CHECK) == Readiness.FAILING
-        && states.get().othersUp(backend).stream()
-            .filter(other -> !refusing.contains(other.name()))
-            .anyMatch(other -> check(other, FailingServerWatch.SHORT_CHECK) == Readiness.READY)
-        && !FailingServerWatch.isRefused(network, backend); // it would be shutting down
+    time.sleep(Math.max(0, again - time.millis()));
+    return servers.checks().ask(backend, QUICK) == Readiness.FAILING;
   }
 
-  private Readiness check(Backend backend, Duration timeout) {
-    return Readiness.of(loadBalancers.check(backend, timeout), false);
+  /** So short a check says nothing about a server that misses it. */
+  private void askOthers(Backend failing) {
+    for (Backend other : servers.states().all()) {
+      long begun = time.millis();
+      if (!servers.isClosed(failing)
+          && !refusing.contains(other.name())
+          && servers.states().health(other) == ServerEvidence.Health.UP
+          && servers.checks().ask(other, QUICK) == Readiness.READY) {
+        servers.checks().note(other, Readiness.READY, begun);
+        servers.decide();
+      }
+    }
   }
 }

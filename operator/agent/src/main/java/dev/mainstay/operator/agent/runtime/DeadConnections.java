@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.runtime;
 
 import dev.mainstay.operator.agent.Agent;
-import dev.mainstay.operator.agent.backends.Backend;
+import dev.mainstay.operator.agent.backends.ApiServers;
 import dev.mainstay.operator.agent.backends.BackendWatch;
 import dev.mainstay.operator.agent.backends.DrainWatch;
 import dev.mainstay.operator.agent.backends.ExclusionWatch;
@@ -29,7 +29,6 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -49,6 +48,7 @@ final class DeadConnections {
   private final Changes backendWork = new Changes();
   private final OwnClients own;
   private final WakeUp wakeUp;
+  private final ApiServers servers;
   private final BackendWatch backends;
   private final ReplicaSource<ExcludedNodes> excludedNodes;
   private final ReplicaSource<LeavingNodes> leavingNodes;
@@ -67,14 +67,14 @@ final class DeadConnections {
             machine.slot().statusPort(), "/clients", AnswerLimit.CLIENTS, machine.time()::millis);
     wakeUp = new WakeUp(machine, tcp, held, own, peers, wakeUpWork::tell);
     var loadBalancers = new Haproxies(machine);
-    var network = new LocalNetwork();
-    backends = new BackendWatch(machine, held, network, loadBalancers, threads);
+    servers = new ApiServers(machine, loadBalancers, threads);
+    backends = new BackendWatch(machine, held, new LocalNetwork(), loadBalancers, servers, threads);
     excludedNodes = ReplicaSource.excluded(machine, pagePort, backends::all);
     leavingNodes = ReplicaSource.leaving(machine, pagePort, backends::all);
-    drains = new DrainWatch(machine, loadBalancers);
-    members = new StoppedMemberWatch(machine, network, loadBalancers, backends::states, threads);
-    exclusions = new ExclusionWatch(machine, loadBalancers, sources::exclude);
-    partialFailures = new PartialFailureWatch(machine, loadBalancers, backends::states, threads);
+    drains = new DrainWatch(machine, loadBalancers, servers);
+    members = new StoppedMemberWatch(machine.time(), servers, threads);
+    exclusions = new ExclusionWatch(machine, servers, sources::exclude);
+    partialFailures = new PartialFailureWatch(machine, loadBalancers, servers::states, threads);
     held.onChange(backendWork::tell);
   }
 
@@ -148,11 +148,9 @@ final class DeadConnections {
     while (true) {
       LeavingNodes leaving = leavingNodes.next();
       members.step(leaving.refusing());
-      ExcludedNodes excluded = excludedNodes.next();
-      List<Backend> usable = drains.step(leaving, excluded, backends.states());
-      exclusions.step(
-          excluded,
-          drains.avoid(partialFailures.unreliablePeers(), usable, excluded, backends.states()));
+      exclusions.step(excludedNodes.next());
+      drains.step(leaving, partialFailures.unreliablePeers());
+      servers.enforce();
       machine.time().sleep(PollPhase.AGENT.after(Instant.now()).toMillis());
     }
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.RunFolder;
+import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -18,7 +20,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,37 +37,37 @@ class BackendWatchTest {
       "HTTP/1.1 500 Internal Server Error\r\n\r\n[-]etcd failed: reason withheld\n[+]shutdown ok\n";
 
   private final FakeNode node = new FakeNode();
+  @AutoClose private final SimulatedThreads time = new SimulatedThreads();
   private final List<String> commands = new ArrayList<>();
   private final List<Integer> probedPorts = new ArrayList<>();
+  private final List<Long> checkedAt = new ArrayList<>();
   @TempDir private Path folder;
   private HeldAddresses held;
+  private ApiServers servers;
   private BackendWatch watch;
   private StoppedMemberWatch members;
   private long endedAt;
-  private int checkMillis;
+  private ToIntFunction<String> checkMillis = name -> 0;
 
   /** What a handshake with cp-2 gives, by its port and the time of its start. */
   private BiFunction<Integer, Long, Handshakes.Result> cp2 = (p, t) -> Handshakes.Result.ACCEPTED;
 
+  private LongFunction<Handshakes.Result> cp3 = millis -> Handshakes.Result.ACCEPTED;
+  private boolean balancerAnswers = true;
   private BiFunction<String, Long, String> checks = (name, millis) -> READY;
   private LongFunction<List<String>> down = millis -> List.of();
 
   @BeforeEach
   void start() throws IOException {
-    Machine machine = node.machine(folder);
+    Machine machine =
+        new Machine(node, new RunFolder(folder), new PortSlot(0), time, node.log::add);
     keepalived().activate(folder);
     held = new HeldAddresses(machine);
-    watch = new BackendWatch(machine, held, new FakeNetwork(), new Balancers(), Runnable::run);
     var balancers = new Balancers();
-    members =
-        new StoppedMemberWatch(
-            machine,
-            new FakeNetwork(),
-            balancers,
-            () ->
-                new BackendStates(
-                    balancers.backends(), commands.isEmpty() ? Set.of() : Set.of("cp-2")),
-            Runnable::run);
+    servers = new ApiServers(machine, balancers, time);
+    var network = new FakeNetwork(time, this::handshake);
+    watch = new BackendWatch(machine, held, network, balancers, servers, time);
+    members = new StoppedMemberWatch(time, servers, time);
   }
 
   static IntStream moments() {
@@ -91,11 +95,65 @@ class BackendWatchTest {
     assertThat(commands).containsExactly("down cp-2", "up cp-2");
   }
 
+  @ParameterizedTest
+  @MethodSource("moments")
+  void outageOfTheOwnLinkEndsNothingAlsoIfOnePeerReturnsLater(int start) {
+    cp2 = (port, millis) -> silentIf(millis >= start && millis <= start + 2900);
+    cp3 = millis -> silentIf(millis >= start && millis <= start + 1900);
+
+    hold(20_000);
+
+    assertThat(commands).containsExactlyInAnyOrder("down cp-2", "down cp-3", "up cp-2", "up cp-3");
+  }
+
+  @Test
+  void twoDeadNodesLoseTheirConnectionsAfterFiveSeconds() {
+    cp2 = (port, millis) -> Handshakes.Result.SILENT;
+    cp3 = millis -> Handshakes.Result.SILENT;
+
+    hold(20_000);
+
+    assertThat(commands).containsExactly("down cp-2", "down cp-3", "end cp-2", "end cp-3");
+    assertThat(endedAt).isBetween(5000L, 5100L);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the load balancers are silent, false, ''",
+    "they list the others as up but pass no check on, true, ''",
+    "the others have lost etcd, true, HTTP/1.1 500 x"
+  })
+  void deadNodeKeepsItsConnectionsUntilAnotherServerHasAnswered(
+      String what, boolean listed, String answer) {
+    hold(1000);
+    balancerAnswers = listed;
+    checks = (name, millis) -> answer;
+    cp2 = (port, millis) -> Handshakes.Result.SILENT;
+
+    run(10_000);
+    assertThat(commands).as(what).doesNotContain("end cp-2");
+
+    balancerAnswers = true;
+    checks = (name, millis) -> READY;
+    run(1500);
+    assertThat(commands).containsExactly("down cp-2", "end cp-2");
+  }
+
+  @Test
+  void noCheckIsMadeWhileAllIsWellOrAfterTheClosing() {
+    cp2 = (port, millis) -> silentIf(millis >= 5000);
+    down = millis -> millis >= 6000 ? List.of("cp-2") : List.of();
+
+    hold(60_000);
+
+    assertThat(checkedAt).isNotEmpty().allMatch(millis -> millis > 5000 && millis < 7000);
+  }
+
   @Test
   void newHolderMarksTheDeadOneDownAfterOneHandshake() {
     cp2 = (port, millis) -> Handshakes.Result.SILENT;
 
-    hold(1);
+    hold(1500);
 
     assertThat(commands).containsExactly("down cp-2", "end cp-2");
     assertThat(endedAt).isEqualTo(1200);
@@ -109,14 +167,14 @@ class BackendWatchTest {
 
     // When
     watch.awaitFirstProbes();
-    long withoutProbes = node.millis();
+    long withoutProbes = time.millis();
     run(1);
-    long probed = node.millis();
+    long probed = time.millis();
     watch.awaitFirstProbes();
 
     // Then
     assertThat(withoutProbes).isEqualTo(400);
-    assertThat(node.millis()).isEqualTo(probed);
+    assertThat(time.millis()).isEqualTo(probed);
   }
 
   @Test
@@ -172,25 +230,28 @@ class BackendWatchTest {
     assertThat(watch.step()).isTrue();
   }
 
-  @ParameterizedTest(name = "{0}: ended {3}")
+  /** An answer of 503 comes from the load balancer, if it gets no TLS connection. */
+  @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "without etcd, 'HTTP/1.1 500 x\\[-]etcd failed\\[+]shutdown ok', ACCEPTED, true",
-    "frozen, '', ACCEPTED, true",
-    "shutting down, 'HTTP/1.1 500 x\\[-]shutdown failed: reason withheld', ACCEPTED, false",
-    "finishing its requests, 'HTTP/1.1 503 x', REFUSED, false",
-    "refusing the check, 'HTTP/1.1 401 Unauthorized', ACCEPTED, false",
-    "ready again, 'HTTP/1.1 200 OK', ACCEPTED, false"
+    "without etcd, 'HTTP/1.1 500 x\\[-]etcd failed\\[+]shutdown ok', 0, 7000",
+    "frozen, 'HTTP/1.1 503 x', 3000, 7200",
+    "hangs after the handshake, 'HTTP/1.1 504 x', 3000, 7200",
+    "shutting down, 'HTTP/1.1 500 x\\[-]shutdown failed: reason withheld', 0, 0",
+    "finishing its requests with a closed port, 'HTTP/1.1 503 x', 0, 0",
+    "too slow for an older configuration, 'HTTP/1.1 503 x', 500, 0",
+    "refusing the check, 'HTTP/1.1 401 Unauthorized', 0, 0",
+    "ready again, 'HTTP/1.1 200 OK', 0, 0"
   })
   void serverThatIsDownLosesItsConnectionsOnlyIfItCannotServe(
-      String what, String answer, Handshakes.Result port, boolean ended) {
-    cp2 = (p, millis) -> port;
+      String what, String answer, int after, int end) {
     down = millis -> millis >= 2000 ? List.of("cp-2") : List.of();
+    checkMillis = name -> name.equals("cp-2") ? after : 0;
     checks = (name, millis) -> name.equals("cp-2") ? answer.replace('\\', '\n') : READY;
 
     hold(60_000);
 
-    assertThat(commands).as(what).isEqualTo(ended ? List.of("down cp-2", "end cp-2") : List.of());
-    assertThat(endedAt).isEqualTo(ended ? 2000 + FailingServerWatch.FAILING_MILLIS : 0);
+    assertThat(commands).as(what).isEqualTo(end > 0 ? List.of("down cp-2", "end cp-2") : List.of());
+    assertThat(endedAt).isEqualTo(end);
   }
 
   /** All servers fail until etcd has a leader again, and cp-2 for some seconds more. */
@@ -216,7 +277,7 @@ class BackendWatchTest {
   @ParameterizedTest(name = "cp-2 is ready: {0}")
   @CsvSource({"true", "false"})
   void slowAnswersAreWaitedFor(boolean ready) {
-    checkMillis = 2500;
+    checkMillis = name -> 2500;
     down = millis -> List.of("cp-2");
     checks = (name, millis) -> ready || !name.equals("cp-2") ? READY : NO_ETCD;
 
@@ -256,15 +317,18 @@ class BackendWatchTest {
       int delay,
       int end) {
     cp2 = (p, millis) -> port;
-    checkMillis = delay;
+    checkMillis = name -> delay;
+    down = millis -> commands.isEmpty() ? List.of() : List.of("cp-2");
     checks =
         (name, millis) ->
             (name.equals("cp-2") ? millis >= from && millis < until : millis < othersUntil)
                 ? NO_ETCD
                 : READY;
+    report();
 
     members.step(Set.of("cp-2"));
     members.step(Set.of("cp-2"));
+    run(10_000);
 
     assertThat(commands).as(what).isEqualTo(end > 0 ? List.of("down cp-2", "end cp-2") : List.of());
     assertThat(endedAt).isEqualTo(end);
@@ -281,48 +345,26 @@ class BackendWatchTest {
   }
 
   private void run(int millis) {
-    for (long end = node.millis() + millis; node.millis() < end; ) {
-      List<String> names = down.apply(node.millis());
-      watch.update(Map.of("a", new LoadBalancer(true, 3, "hash", true, Map.of(), names)));
+    for (long end = time.millis() + millis; time.millis() < end; ) {
+      report();
       var _ = watch.step();
-      node.sleep(BackendWatch.INTERVAL_MILLIS - node.millis() % BackendWatch.INTERVAL_MILLIS);
-    }
-  }
-
-  private final class FakeNetwork implements Network {
-    @Override
-    public Handshakes.Result handshake(InetSocketAddress to, int timeoutMillis) {
-      var one = new FakeHandshakes();
-      one.start(to);
-      return one.await(timeoutMillis);
-    }
-
-    @Override
-    public Handshakes handshakes() {
-      return new FakeHandshakes();
-    }
-  }
-
-  private final class FakeHandshakes implements Handshakes {
-    private Result result = Result.SILENT;
-
-    @Override
-    public void start(InetSocketAddress to) {
-      probedPorts.add(to.getPort());
-      if (result == Result.SILENT) {
-        boolean second = to.getAddress().getHostAddress().equals("192.0.2.12");
-        result = second ? cp2.apply(to.getPort(), node.millis()) : Result.ACCEPTED;
+      if (time.millis() % 1000 == 0) {
+        servers.enforce();
       }
+      time.sleep(BackendWatch.INTERVAL_MILLIS - time.millis() % BackendWatch.INTERVAL_MILLIS);
     }
+  }
 
-    @Override
-    public Result await(long millis) {
-      node.sleep(result == Result.SILENT ? millis : 0);
-      return result;
-    }
+  private void report() {
+    List<String> names = down.apply(time.millis());
+    watch.update(Map.of("a", new LoadBalancer(balancerAnswers, 3, "hash", true, Map.of(), names)));
+  }
 
-    @Override
-    public void close() {}
+  private Handshakes.Result handshake(InetSocketAddress to) {
+    probedPorts.add(to.getPort());
+    return to.getAddress().getHostAddress().equals("192.0.2.12")
+        ? cp2.apply(to.getPort(), time.millis())
+        : cp3.apply(time.millis());
   }
 
   private final class Balancers implements LoadBalancers {
@@ -333,8 +375,14 @@ class BackendWatchTest {
 
     @Override
     public String check(Backend backend, Duration timeout) {
-      node.sleep(Math.min(checkMillis, timeout.toMillis()));
-      return checkMillis > timeout.toMillis() ? "" : checks.apply(backend.name(), node.millis());
+      checkedAt.add(time.millis());
+      if (backend.name().equals("cp-2")
+          && cp2.apply(6443, time.millis()) == Handshakes.Result.REFUSED) {
+        return "HTTP/1.1 503 Service Unavailable";
+      }
+      int needed = checkMillis.applyAsInt(backend.name());
+      time.sleep(Math.min(needed, timeout.toMillis()));
+      return needed > timeout.toMillis() ? "" : checks.apply(backend.name(), time.millis());
     }
 
     @Override
@@ -348,8 +396,8 @@ class BackendWatchTest {
     }
 
     @Override
-    public void disable(Backend backend) {
-      commands.add("disable " + backend.name());
+    public boolean disable(Backend backend) {
+      return commands.add("disable " + backend.name());
     }
 
     @Override
@@ -364,13 +412,13 @@ class BackendWatchTest {
 
     @Override
     public boolean enable(Backend backend) {
-      return commands.add("enable " + backend.name());
+      return true;
     }
 
     @Override
-    public void endConnections(Backend backend) {
-      commands.add("end " + backend.name());
-      endedAt = node.millis();
+    public boolean endConnections(Backend backend) {
+      endedAt = time.millis();
+      return commands.add("end " + backend.name());
     }
   }
 }

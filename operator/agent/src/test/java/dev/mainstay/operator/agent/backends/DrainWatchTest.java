@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -38,8 +39,10 @@ class DrainWatchTest {
   private final FakeLoadBalancers balancers = new FakeLoadBalancers();
   private Set<String> down = Set.of();
   private ExcludedNodes excluded = ExcludedNodes.NONE;
+  private Set<IpAddress> lossy = Set.of();
   private Machine machine;
   private ReplicaSource<LeavingNodes> source;
+  private ApiServers servers;
   private DrainWatch watch;
   private ExclusionWatch exclusions;
 
@@ -73,14 +76,32 @@ class DrainWatchTest {
   @ParameterizedTest(name = "down: {0}; excluded: {1}")
   @CsvSource({"-, -, true", "cp-1 cp-2, -, false", "cp-1, cp-2, false", "-, cp-3, false"})
   void lossyServerIsOutOnlyWhileAnotherOneServes(String failed, String foreign, boolean out) {
-    var states = new BackendStates(balancers.backends(), Set.of(failed.split(" ")));
+    replicaSays("");
+    lossy = Set.of(ip("192.0.2.13"));
+    down = Set.of(failed.split(" "));
+    excluded = new ExcludedNodes(Set.of(foreign));
 
-    List<Backend> rest =
-        watch.avoid(
-            Set.of(ip("192.0.2.13")), states.all(), new ExcludedNodes(Set.of(foreign)), states);
+    run(1000);
 
-    assertThat(balancers.drained.contains("cp-3")).isEqualTo(out);
-    assertThat(rest).hasSize(out ? 2 : 3);
+    assertThat(balancers.drained).isEqualTo(out ? Set.of("cp-3") : Set.of());
+    assertThat(balancers.ended.contains("cp-3")).isEqualTo(out || foreign.equals("cp-3"));
+  }
+
+  @Test
+  void serverKeepsItsConnectionsUntilAnotherOneHasAnswered() {
+    balancers.ended.clear();
+    balancers.answer = "";
+    startAgent();
+
+    run(5000);
+    assertThat(balancers.drained).containsExactly("cp-2");
+    assertThat(balancers.ended).isEmpty();
+    assertThat(report().drained()).isEmpty();
+
+    balancers.answer = "HTTP/1.1 401 Unauthorized";
+    run(1000);
+    assertThat(balancers.ended).containsExactly("cp-2");
+    assertThat(report().drained()).containsExactly("cp-2");
   }
 
   @Test
@@ -156,8 +177,9 @@ class DrainWatchTest {
 
   private void startAgent() {
     source = ReplicaSource.leaving(machine, 9430, balancers::backends);
-    watch = new DrainWatch(machine, balancers);
-    exclusions = new ExclusionWatch(machine, balancers, self -> {});
+    servers = new ApiServers(machine, balancers, Runnable::run);
+    watch = new DrainWatch(machine, balancers, servers);
+    exclusions = new ExclusionWatch(machine, servers, self -> {});
   }
 
   private void replicaSays(String lines) {
@@ -172,8 +194,10 @@ class DrainWatchTest {
 
   private void run(int millis) {
     for (int passed = 0; passed < millis; passed += 1000) {
-      var states = new BackendStates(balancers.backends(), down);
-      exclusions.step(excluded, watch.step(source.next(), excluded, states));
+      servers.update(new BackendStates(balancers.backends(), down, true));
+      exclusions.step(excluded);
+      watch.step(source.next(), lossy);
+      servers.enforce();
       node.sleep(1000);
     }
   }

@@ -27,6 +27,7 @@ class ExclusionWatchTest {
   private final FakeLoadBalancers balancers = new FakeLoadBalancers();
   private final AtomicBoolean selfExcluded = new AtomicBoolean();
   private ReplicaSource<ExcludedNodes> source;
+  private ApiServers servers;
   private ExclusionWatch watch;
 
   @BeforeEach
@@ -34,7 +35,10 @@ class ExclusionWatchTest {
     keepalived().activate(run);
     Machine machine = node.machine(run);
     source = ReplicaSource.excluded(machine, 9430, balancers::backends);
-    watch = new ExclusionWatch(machine, balancers, selfExcluded::set);
+    servers = new ApiServers(machine, balancers, Runnable::run);
+    // An exclusion needs no alternative.
+    servers.update(new BackendStates(balancers.backends(), Set.of("cp-1", "cp-2", "cp-3"), true));
+    watch = new ExclusionWatch(machine, servers, selfExcluded::set);
   }
 
   @ParameterizedTest(name = "{0}, {1}, {2}")
@@ -154,7 +158,8 @@ class ExclusionWatchTest {
 
   private void run(int millis) {
     for (int passed = 0; passed < millis; passed += 1000) {
-      watch.step(source.next(), balancers.backends());
+      watch.step(source.next());
+      servers.enforce();
       node.sleep(1000);
     }
   }

@@ -10,6 +10,7 @@ final class FakeLoadBalancers implements LoadBalancers {
   final Set<String> disabled = new TreeSet<>();
   final Set<String> ended = new TreeSet<>();
   final Set<String> drained = new TreeSet<>();
+  String answer = "HTTP/1.1 200 OK\r\n\r\nok";
   boolean routes = true;
   boolean frozen;
   int enableCommands;
@@ -20,8 +21,10 @@ final class FakeLoadBalancers implements LoadBalancers {
   }
 
   @Override
-  public void disable(Backend backend) {
+  public boolean disable(Backend backend) {
     disabled.add(backend.name());
+    drained.remove(backend.name());
+    return true;
   }
 
   @Override
@@ -50,13 +53,16 @@ final class FakeLoadBalancers implements LoadBalancers {
   }
 
   @Override
-  public void endConnections(Backend backend) {
-    ended.add(backend.name());
+  public boolean endConnections(Backend backend) {
+    if (!frozen) {
+      ended.add(backend.name());
+    }
+    return !frozen;
   }
 
   @Override
   public String check(Backend backend, Duration timeout) {
-    throw new AssertionError("an exclusion does not depend on health");
+    return answer;
   }
 
   @Override

@@ -1,46 +1,18 @@
 package dev.mainstay.operator.endpoint.dataplane;
 
-import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
-import dev.mainstay.operator.endpoint.keepalived.NodeTexts;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
-import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Timing;
-import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Real agents, keepalived and HAProxy in front of fake API servers. Each case asks during its
- * fault.
- */
+/** Each case asks during its fault. */
 @Tag("whole")
-class HalfBrokenNodeTest extends ImageTestBase {
-  private static final String IPV4 = "192.0.2.";
-  private static final String IPV6 = "2001:db8::";
-  private static final String SECOND_NETWORK = "198.51.100.";
-
-  private int nodes = 3;
-  private int addresses = 1;
-  private int port = 6443;
-
-  /** Slower than the default, so that a busy machine moves nothing. */
-  private Timing timing = new Timing(300);
-
+class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
   @ParameterizedTest(name = "{0} in: {1}, out: {2}")
   @CsvSource(
       delimiter = '|',
@@ -193,50 +165,5 @@ class HalfBrokenNodeTest extends ImageTestBase {
             """,
                 IPV4))
         .containsExactly("cp-2 serves", "cp-1 serves");
-  }
-
-  /** The client uses the first address of the first subnet. */
-  private List<String> run(String script, String... subnets) throws IOException {
-    List<Instance> instances = new ArrayList<>();
-    for (String subnet : subnets) {
-      String nic = subnet.equals(SECOND_NETWORK) ? "eth1" : "eth0";
-      for (int n = 0; n < addresses; n++) {
-        instances.add(
-            new Instance(
-                ip(subnet + (100 + n)),
-                51 + instances.size(),
-                each(
-                    i ->
-                        new Candidate(
-                            "cp-" + i, nic, ip(subnet + (10 + i)), 314 - 60 * i, false))));
-      }
-    }
-    List<Backend> backends = each(i -> new Backend("cp-" + i, ip(IPV4 + (10 + i)), 6443));
-    for (boolean on : List.of(true, false)) {
-      var spec =
-          Specs.with("port: " + port + (on ? "" : ", failover: {detectPartialFailures: false}"));
-      var plan =
-          new EndpointPlan("main", spec, 0, backends, instances, new Allocation(0, Map.of()));
-      for (String node : plan.candidates()) {
-        Files.writeString(
-            directory.resolve(node + (on ? ".on" : ".off")),
-            NodeTexts.config(plan, node, on ? 1 : 2, timing).text());
-      }
-      Files.writeString(directory.resolve("haproxy.cfg"), HaproxyRenderer.render(plan));
-    }
-    DataPlaneImage.onHost(directory, "sh", "-ec", FakeServersTestBase.CERTIFICATES);
-    String start =
-        "REAL_CHECK=1 VIP=%s100 PORT=%d NODES='%s'\n. /check/nodes.sh\n. /check/partial.sh\n"
-            .formatted(subnets[0], port, String.join(" ", each(Integer::toString)));
-    return DataPlaneImage.nodes(
-        directory,
-        "three-nodes",
-        start + script,
-        DataPlaneImage.CPU_PRIORITY,
-        "--cap-add=NET_BIND_SERVICE");
-  }
-
-  private <T> List<T> each(IntFunction<T> node) {
-    return IntStream.rangeClosed(1, nodes).mapToObj(node).toList();
   }
 }

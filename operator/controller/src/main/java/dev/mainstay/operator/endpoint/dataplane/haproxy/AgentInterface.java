@@ -18,6 +18,9 @@ import dev.mainstay.operator.protocol.config.ConfigWriter;
  * The pages on the health port through which the node agent ends the connections to an API server.
  */
 record AgentInterface(ConfigWriter file, EndpointPlan plan) {
+  /** The agent takes a check that is given up sooner for no proof of a failure. */
+  private static final int SHORTEST_HANDSHAKE_MILLIS = 2000;
+
   /** The last rules of the health port. */
   void routes() {
     ConfigWord[] servers =
@@ -56,6 +59,15 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
     file.section(() -> file.line(word("server allowed"), address), word("backend routes"));
   }
 
+  /** The limit includes TLS, and a server that is only slow must keep its connections. */
+  private int handshakeMillis() {
+    return Math.max(
+        SHORTEST_HANDSHAKE_MILLIS,
+        Math.max(
+            plan.spec().healthCheck().timeoutMillis(),
+            plan.spec().loadBalancer().timeouts().connectMillis()));
+  }
+
   void backends() {
     file.section(
         () -> {
@@ -69,6 +81,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
         () -> {
           file.line(word("mode http"));
           file.line(word("retries 0"));
+          file.line(word("timeout connect"), millis(handshakeMillis()));
           file.line(word("timeout server"), millis(plan.spec().healthCheck().timeoutMillis()));
           file.line(word("http-reuse never"));
           file.line(word("http-request set-log-level silent"));
