@@ -31,8 +31,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <!-- make verify lowers this: its JVMs end before the optimising compiler has paid off. -->
+    <!-- The profile "quick" changes these two. -->
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <seeds.part>all</seeds.part>
 
     <!-- The newest operator-framework that resolves. In 5.3 and 5.4, the filter for own writes also drops others'. -->
     <josdk.version>5.2.3</josdk.version>
@@ -323,6 +324,9 @@
           <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
           <forkedProcessTimeoutInSeconds>3000</forkedProcessTimeoutInSeconds>
           <trimStackTrace>true</trimStackTrace>
+          <systemPropertyVariables>
+            <seeds.part>${seeds.part}</seeds.part>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -345,6 +349,48 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Plain Maven needs no Docker, whichever images exist. -Dgroups chooses other tests. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>!groups</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>daemons</excludedGroups>
+        <seeds.part>first</seeds.part>
+        <!-- These JVMs end before the optimising compiler has paid off. -->
+        <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs whole, also beside a file that is not formatted yet. This
+           profile overrides "quick" because it stands after it. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <seeds.part>all</seeds.part>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only -Dit.test starts clusters. -->
+      <id>no-clusters</id>
+      <activation>
+        <property>
+          <name>!it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <profile>
       <id>lint</id>
       <activation>

@@ -28,9 +28,7 @@ tests() {
 }
 
 verify() {
-  tests verify "format, linters and tests without Docker" \
-    bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify -DskipITs -DexcludedGroups=daemons \
-    -Dseeds.part=first -Dtest.jit=-XX:TieredStopAtLevel=1 "$@"
+  tests verify "format, linters and tests without Docker" bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify "$@"
 }
 
 # A second cluster would take the CPU that the tests need to see a failover in time.
