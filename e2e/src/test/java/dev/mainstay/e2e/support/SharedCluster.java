@@ -2,11 +2,13 @@ package dev.mainstay.e2e.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +23,9 @@ public final class SharedCluster {
   private SharedCluster() {}
 
   /**
-   * Returns the cluster when three nodes can hold the address, three API servers answer, and etcd
-   * may lose one member. If that takes too long, this scenario fails, and the next one gets a new
-   * cluster.
+   * Returns the cluster when three nodes can hold the address, three API servers answer, etcd may
+   * lose one member, and the status names the one node that has the address. If that takes too
+   * long, this scenario fails, and the next one gets a new cluster.
    */
   public static synchronized Mainstay settled() {
     Mainstay running = mainstay;
@@ -33,11 +35,32 @@ public final class SharedCluster {
     }
     try {
       running.awaitSettled(3, 1, LONG);
+      awaitTrueHolder(running);
     } catch (LabException e) {
       mainstay = null;
       throw e;
     }
     return running;
+  }
+
+  /** After a restart of the operator, a ready status may still name the former holder. */
+  private static void awaitTrueHolder(Mainstay running) {
+    var _ =
+        running.awaitEndpoint(
+            "the status names the nodes whose kernels have the addresses",
+            LONG,
+            endpoint -> endpoint.getSpec().routed() || kernelsAgree(running.cluster(), endpoint));
+  }
+
+  private static boolean kernelsAgree(KubeadmCluster cluster, ControlPlaneEndpoint endpoint) {
+    var addresses = endpoint.getStatus().virtualIPs();
+    return addresses != null
+        && addresses.stream()
+            .allMatch(
+                vip ->
+                    cluster
+                        .kernelHolders(vip.address(), cluster.controlPlaneNodes())
+                        .equals(Stream.ofNullable(vip.holder()).toList()));
   }
 
   /**
