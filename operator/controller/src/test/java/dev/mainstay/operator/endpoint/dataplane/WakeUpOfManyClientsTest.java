@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** As {@link WakeUpInNamespacesTest}, with thousands of connections. */
+@Tag("whole")
 @Isolated("needs the CPUs: an agent counts only the clients that it wakes within 15 s")
 class WakeUpOfManyClientsTest extends ImageTestBase {
   @Test
@@ -46,7 +48,10 @@ class WakeUpOfManyClientsTest extends ImageTestBase {
             "pod is woken");
   }
 
-  /** cp-1 lives on, so it has to close its own client and its servers' sockets. */
+  /**
+   * cp-1 lives on, so it has to close its own client and its servers' sockets. Its resets do not
+   * reach the worker, which only the new holder may wake.
+   */
   @Test
   void failoverWakesIpv6Clients() throws IOException {
     // When
@@ -67,6 +72,9 @@ class WakeUpOfManyClientsTest extends ImageTestBase {
             eventually has_address cp-1 && eventually redirects cp-1 ip6 || echo "cp-1 does not serve"
             connect worker 5000; connect cp-1 5; connect cp-2 5
             listed cp-1 5005
+            ip netns exec cp-1 nft 'add table ip6 lost
+              add chain ip6 lost out { type filter hook postrouting priority 0; }
+              add rule ip6 lost out ip6 daddr 2001:db8::50 meta l4proto tcp drop' || echo "no rule"
             kill "$(cat /run/cp-1/keepalived.pid)"
             woken worker cp-1 cp-2
             eventually grep -q 'closed connections of other clients' /run/cp-1/agent.log && echo closed
