@@ -212,6 +212,31 @@ class StoryE2E {
 
   @Test
   @Order(10)
+  void deletedNamespaceComesBackFromAnExport() {
+    // Given
+    cluster.kubectl("create", "namespace", "shop").orThrow("create the namespace");
+    cluster
+        .kubectl("create", "configmap", "prices", "-n", "shop", "--from-literal=tea=3")
+        .orThrow("create the ConfigMap");
+    var taken = new BackupGuide(mainstay).takeNow();
+    cluster.kubectl("delete", "namespace", "shop").orThrow("delete the namespace");
+
+    // When
+    var page = new Guide("deleted-objects.md", cluster);
+    String commands =
+        "NAME=%s\n%s%s"
+            .formatted(
+                taken.name(), page.block("Export a namespace"), page.block("Create the objects"));
+    cluster.exec(cluster.node(taken.node()), LONG, "bash", "-euc", commands).orThrow(commands);
+
+    // Then
+    String tea = "jsonpath={.data.tea}";
+    assertThat(cluster.kubectl("get", "configmap", "prices", "-n", "shop", "-o", tea).stdout())
+        .isEqualTo("3");
+  }
+
+  @Test
+  @Order(11)
   void provenBackupBringsTheClusterBack() {
     RestoreSteps.assertBackupBringsTheClusterBack(mainstay);
   }

@@ -6,7 +6,6 @@ import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +14,6 @@ import org.testcontainers.utility.MountableFile;
 
 /** What {@code restore export} makes of single objects, with the jq and awk of a lab node. */
 @RequiresDocker
-@Tag("whole")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExportRulesIT {
   private static final String RULES =
