@@ -4,12 +4,15 @@ import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** A socket on which the neighbours of a {@link FakeNode} answer at once. */
 public class FakeArp implements Arp {
   public int probes;
+  public boolean permitted = true;
+  public Set<String> otherInterfaces = Set.of();
 
   private final FakeNode node;
   private final List<Reply> replies = new ArrayList<>();
@@ -20,6 +23,9 @@ public class FakeArp implements Arp {
 
   @Override
   public void probe(String nic, String mac, IpAddress address) throws IOException {
+    if (!permitted) {
+      throw new IOException("not permitted");
+    }
     probes++;
     node.neighbours
         .getOrDefault(address, List.of())
@@ -35,6 +41,8 @@ public class FakeArp implements Arp {
 
   @Override
   public Set<String> ownHardwareAddresses() {
-    return Set.of(node.mac);
+    Set<String> all = new HashSet<>(otherInterfaces);
+    all.add(node.mac);
+    return all;
   }
 }

@@ -4,26 +4,33 @@ import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static dev.mainstay.operator.testing.Addresses.prefixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.node.FakeArp;
+import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ArpWatchTest {
-  private static final String OWN = "02:00:00:00:00:11";
   private static final String OWN_SECOND = "02:00:00:00:01:11";
   private static final String OTHER = "02:00:00:00:00:12";
 
-  private final FakeArp network = new FakeArp();
+  private final FakeNode node = new FakeNode();
+  private final FakeArp network = new FakeArp(node);
   private final List<String> log = new ArrayList<>();
   private final ArpWatch watch = new ArpWatch(network, log::add);
+
+  @BeforeEach
+  void plugIn() {
+    node.mac = "02:00:00:00:00:11";
+    network.otherInterfaces = Set.of(OWN_SECOND);
+  }
 
   /** One letter for each second. x: another machine; s: a second interface of this node. */
   @ParameterizedTest(name = "{0}")
@@ -45,9 +52,10 @@ class ArpWatchTest {
     // When
     var seen = new StringBuilder();
     for (int second = 0; second < replies.length(); second++) {
-      network.answering =
+      node.neighbours.put(
+          ADDRESS,
           Map.of('x', List.of(OTHER), 's', List.of(OWN_SECOND))
-              .getOrDefault(replies.charAt(second), List.of());
+              .getOrDefault(replies.charAt(second), List.of()));
       List<String> machines = watch.next(report("eth0", true), second * 1000L).get(ADDRESS);
       seen.append(machines.equals(List.of(OTHER)) ? "x" : machines.isEmpty() ? "." : "?");
     }
@@ -92,43 +100,15 @@ class ArpWatchTest {
     assertThat(log).singleElement().asString().endsWith("not permitted");
   }
 
-  private static NodeReport report(String nic, boolean present) {
+  private NodeReport report(String nic, boolean present) {
     return new NodeReport(
         "cp-1",
         List.of(new NodeReport.Vrrp(ADDRESS, nic, present ? "MASTER" : "BACKUP", null, present)),
         null,
         Map.of(),
-        List.of(new NodeReport.Nic("eth0", OWN, prefixes("192.0.2.11/24"))),
+        List.of(new NodeReport.Nic("eth0", node.mac, prefixes("192.0.2.11/24"))),
         List.of(),
         true,
         null);
-  }
-
-  private static final class FakeArp implements Arp {
-    private final List<Reply> waiting = new ArrayList<>();
-    List<String> answering = List.of();
-    boolean permitted = true;
-    int probes;
-
-    @Override
-    public void probe(String nic, String mac, IpAddress address) throws IOException {
-      if (!permitted) {
-        throw new IOException("not permitted");
-      }
-      probes++;
-      answering.forEach(from -> waiting.add(new Reply(address, from, mac)));
-    }
-
-    @Override
-    public List<Reply> replies() {
-      List<Reply> arrived = List.copyOf(waiting);
-      waiting.clear();
-      return arrived;
-    }
-
-    @Override
-    public Set<String> ownHardwareAddresses() {
-      return Set.of(OWN, OWN_SECOND);
-    }
   }
 }

@@ -129,6 +129,15 @@ final class DataPlaneImage {
     return check(directory, start + script, all.toArray(String[]::new)).output().lines().toList();
   }
 
+  /** As {@link #nodes}, with an address of each family, real checks, and the agents' functions. */
+  static List<String> dualStackNodes(Path directory, String script, String... options)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("servers.cfg"), AdoptedAddressTest.SERVERS.replace("*:", ":::"));
+    String start = "REAL_CHECK=yes; for f in nodes agents lifetime ipv6; do . /check/$f.sh; done\n";
+    return nodes(directory, "two-addresses-slot-1", start + script, options);
+  }
+
   /** Runs a command that prepares files outside the container. It must succeed. */
   static void onHost(Path directory, String... command) throws IOException {
     Result result = exec(new ProcessBuilder(command).directory(directory.toFile()));

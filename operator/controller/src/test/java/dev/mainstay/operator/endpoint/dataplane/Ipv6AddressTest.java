@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -246,12 +245,6 @@ class Ipv6AddressTest extends ImageTestBase {
   }
 
   private List<String> run(String script) throws IOException {
-    Files.writeString(
-        directory.resolve("servers.cfg"), AdoptedAddressTest.SERVERS.replace("*:", ":::"));
-    return DataPlaneImage.nodes(
-        directory,
-        "two-addresses-slot-1",
-        "REAL_CHECK=yes; for file in nodes agents lifetime ipv6; do . /check/$file.sh; done\n"
-            + script);
+    return DataPlaneImage.dualStackNodes(directory, script);
   }
 }

@@ -3,7 +3,6 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,13 +91,7 @@ class StalledDaemonsTest extends ImageTestBase {
   }
 
   private List<String> run(String script) throws IOException {
-    Files.writeString(
-        directory.resolve("servers.cfg"), AdoptedAddressTest.SERVERS.replace("*:", ":::"));
-    return DataPlaneImage.nodes(
-        directory,
-        "two-addresses-slot-1",
-        "REAL_CHECK=yes; for f in nodes agents lifetime ipv6 stalls; do . /check/$f.sh; done\n"
-            + script,
-        DataPlaneImage.CPU_PRIORITY);
+    return DataPlaneImage.dualStackNodes(
+        directory, ". /check/stalls.sh\n" + script, DataPlaneImage.CPU_PRIORITY);
   }
 }
