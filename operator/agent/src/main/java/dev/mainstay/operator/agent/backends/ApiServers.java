@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class ApiServers {
   private final Machine machine;
-  private final FailingServerWatch checks;
+  private final HealthChecks checks;
   private final ServerCommands commands;
   private final Map<Mark, Predicate<Backend>> marks = new ConcurrentHashMap<>();
   private final Map<Backend, NodeProbes> probes = new ConcurrentHashMap<>();
@@ -27,8 +27,9 @@ public final class ApiServers {
   /** {@code threads}: a server that is slow to answer must not delay the checks of the others. */
   public ApiServers(Machine machine, LoadBalancers loadBalancers, Executor threads) {
     this.machine = machine;
-    this.checks = new FailingServerWatch(machine.time(), loadBalancers, threads, this::decide);
+    this.checks = new HealthChecks(machine.time(), loadBalancers, threads);
     this.commands = new ServerCommands(machine, loadBalancers);
+    checks.onAnswer(_ -> decide());
     mark(Mark.LOCAL, backend -> backend.name().equals(machine.files().active().node()));
   }
 
@@ -69,7 +70,7 @@ public final class ApiServers {
     failedWithoutMember.put(backend, machine.time().millis());
   }
 
-  FailingServerWatch checks() {
+  public HealthChecks checks() {
     return checks;
   }
 

@@ -123,7 +123,12 @@ public final class BackendWatch {
           suspects.add(backend);
         }
         probing.set(true);
-        threads.execute(this::investigate);
+        try {
+          threads.execute(this::investigate);
+        } catch (RuntimeException | OutOfMemoryError e) {
+          endProbe(); // the node has no room for another thread now
+          throw e;
+        }
       }
     }
 
@@ -133,9 +138,13 @@ public final class BackendWatch {
       } catch (IOException e) {
         problems.report("%s cannot be probed: %s".formatted(backend.name(), e));
       } finally {
-        suspects.remove(backend);
-        probing.set(false);
+        endProbe();
       }
+    }
+
+    private void endProbe() {
+      suspects.remove(backend);
+      probing.set(false);
     }
 
     /** On the caller's thread, because waking another one would cost more than the probe. */

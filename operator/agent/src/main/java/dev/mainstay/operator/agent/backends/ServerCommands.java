@@ -53,6 +53,9 @@ final class ServerCommands {
     /** False at first, because an earlier agent may have drained or disabled it. */
     private boolean enabled;
 
+    /** Whether a load balancer has missed the last closing for a fault. */
+    private boolean missed;
+
     private boolean markedDown;
     private long markUpUntil = ServerEvidence.NEVER;
     private volatile long closedAt = ServerEvidence.NEVER;
@@ -77,7 +80,11 @@ final class ServerCommands {
           }
         }
         case NONE, SILENT, NO_MEMBER, FAILING -> {
-          followFault(verdict, evidence, policy.now());
+          missed &= verdict.cause() != Cause.NONE;
+          // A frozen load balancer delays each command, so it is asked only once a second.
+          if (repeat || !missed) {
+            followFault(verdict, evidence, policy.now());
+          }
           if (repeat) {
             letIn();
           }
@@ -113,10 +120,12 @@ final class ServerCommands {
         markUpUntil = evidence.health() == Health.UP ? now + MARK_UP_MILLIS : ServerEvidence.NEVER;
       }
       if (verdict.closes()) {
-        log(verdict);
-        closedAt = now;
+        if (!missed) {
+          log(verdict);
+        }
         markUpUntil = ServerEvidence.NEVER;
-        var _ = loadBalancers.endConnections(backend);
+        missed = !loadBalancers.endConnections(backend);
+        closedAt = missed ? ServerEvidence.NEVER : now;
       }
     }
 

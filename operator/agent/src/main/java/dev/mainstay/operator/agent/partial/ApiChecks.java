@@ -1,17 +1,13 @@
 package dev.mainstay.operator.agent.partial;
 
 import dev.mainstay.operator.agent.backends.Backend;
+import dev.mainstay.operator.agent.backends.HealthChecks;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Time;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +16,7 @@ import java.util.regex.Pattern;
  */
 final class ApiChecks {
   /** An API server without etcd needs two seconds to say so. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int PATIENCE_MILLIS = 2900;
 
   private static final int QUICK_MILLIS = 400;
   private static final int QUICK_IN_A_ROW = 3;
@@ -30,53 +26,60 @@ final class ApiChecks {
   /** HAProxy's own answers, if the server gives none. */
   private static final Pattern NO_ANSWER = Pattern.compile("HTTP/1\\.. 50[234]|$");
 
-  private final BiFunction<Backend, Duration, String> healthCheck;
+  private final HealthChecks checks;
   private final Time time;
-  private final Executor threads;
-  private final Set<Backend> running = new HashSet<>();
   private final Map<Backend, Result> results = new HashMap<>();
+  private List<Backend> asked = List.of();
+  private String node = "";
   private long servedAt;
 
   /** {@code quick}: checks in a row that it has passed quickly. */
   private record Result(boolean serves, int quick, long millis) {}
 
-  ApiChecks(BiFunction<Backend, Duration, String> healthCheck, Time time, Executor threads) {
-    this.healthCheck = healthCheck;
+  ApiChecks(HealthChecks checks, Time time) {
+    this.checks = checks;
     this.time = time;
-    this.threads = threads;
     servedAt = time.millis();
+    checks.onAnswer(this::note);
   }
 
   /** Starts checks of these servers, without waiting. With none, all results are forgotten. */
-  synchronized void step(List<Backend> backends, String node) {
+  void step(List<Backend> backends, String node) {
+    checks.start(toCheck(backends, node));
+  }
+
+  private synchronized List<Backend> toCheck(List<Backend> backends, String self) {
+    asked = backends;
+    node = self;
     results.keySet().retainAll(backends);
     if (backends.isEmpty()) {
       servedAt = time.millis();
     }
+    backends.stream()
+        .filter(backend -> checks.waitingMillis(backend) > PATIENCE_MILLIS)
+        .forEach(backend -> results.put(backend, new Result(false, 0, time.millis())));
     // One good server is enough.
     Optional<Backend> good =
-        backends.stream().filter(b -> quick(b) > 0 && !running.contains(b)).findFirst();
-    for (Backend backend : good.map(List::of).orElse(backends)) {
-      if (running.add(backend)) {
-        threads.execute(() -> check(backend, backend.name().equals(node)));
-      }
-    }
+        backends.stream()
+            .filter(backend -> quick(backend) > 0 && checks.waitingMillis(backend) <= QUICK_MILLIS)
+            .findFirst();
+    return good.map(List::of).orElse(backends);
   }
 
-  private void check(Backend backend, boolean own) {
-    long begun = time.millis();
-    String answer = healthCheck.apply(backend, PATIENCE);
+  private synchronized void note(HealthChecks.Answer answer) {
+    Backend backend = answer.backend();
+    if (!asked.contains(backend)) {
+      return;
+    }
     // An error from another node shows that the way there works. A server that refuses the check
     // may be ready.
     boolean serves =
-        !NO_ANSWER.matcher(answer).lookingAt() && !(own && answer.startsWith(" 500", 8));
-    synchronized (this) {
-      long now = time.millis();
-      boolean quick = HttpResponses.ok(answer) && now - begun <= QUICK_MILLIS;
-      results.put(backend, new Result(serves, quick ? quick(backend) + 1 : 0, now));
-      servedAt = serves ? now : servedAt;
-      running.remove(backend);
-    }
+        answer.tookMillis() <= PATIENCE_MILLIS
+            && !NO_ANSWER.matcher(answer.text()).lookingAt()
+            && !(backend.name().equals(node) && answer.text().startsWith(" 500", 8));
+    boolean quick = HttpResponses.ok(answer.text()) && answer.tookMillis() <= QUICK_MILLIS;
+    results.put(backend, new Result(serves, quick ? quick(backend) + 1 : 0, time.millis()));
+    servedAt = serves ? time.millis() : servedAt;
   }
 
   private int quick(Backend backend) {
@@ -91,8 +94,8 @@ final class ApiChecks {
 
   /** See {@link Diagnosis.Self}. */
   synchronized boolean isUnserved() {
-    return !results.isEmpty()
-        && results.keySet().containsAll(running)
+    return !asked.isEmpty()
+        && results.keySet().containsAll(asked)
         && results.values().stream().noneMatch(Result::serves)
         && time.millis() - servedAt >= UNSERVED_MILLIS;
   }

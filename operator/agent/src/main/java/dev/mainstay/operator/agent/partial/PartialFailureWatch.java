@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.partial;
 
 import dev.mainstay.operator.agent.backends.Backend;
 import dev.mainstay.operator.agent.backends.BackendStates;
-import dev.mainstay.operator.agent.backends.LoadBalancers;
+import dev.mainstay.operator.agent.backends.HealthChecks;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Decision;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Role;
@@ -50,10 +50,7 @@ public final class PartialFailureWatch {
   private record Known(NodeConfig config, NodeReport report, List<String> digests) {}
 
   public PartialFailureWatch(
-      Machine machine,
-      LoadBalancers loadBalancers,
-      Supplier<BackendStates> backends,
-      Executor threads) {
+      Machine machine, HealthChecks checks, Supplier<BackendStates> backends, Executor threads) {
     this.machine = machine;
     this.backends = backends;
     this.threads = threads;
@@ -64,7 +61,7 @@ public final class PartialFailureWatch {
             PeerPages.overHttp(port, "/witness?" + Witnesses.PADDING, AnswerLimit.SMALL, millis),
             PeerPages.overHttp(port, "/witness", AnswerLimit.SMALL, millis),
             threads);
-    api = new ApiChecks(loadBalancers::check, machine.time(), threads);
+    api = new ApiChecks(checks, machine.time());
   }
 
   /** Called after each round of the agent. Adds the findings to its report. */

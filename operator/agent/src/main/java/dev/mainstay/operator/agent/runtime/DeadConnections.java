@@ -74,7 +74,7 @@ final class DeadConnections {
     drains = new DrainWatch(machine, loadBalancers, servers);
     members = new StoppedMemberWatch(machine.time(), servers, threads);
     exclusions = new ExclusionWatch(machine, servers, sources::exclude);
-    partialFailures = new PartialFailureWatch(machine, loadBalancers, servers::states, threads);
+    partialFailures = new PartialFailureWatch(machine, servers.checks(), servers::states, threads);
     held.onChange(backendWork::tell);
   }
 

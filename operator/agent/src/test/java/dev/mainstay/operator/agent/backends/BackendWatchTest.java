@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.backends;
 import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
@@ -47,6 +48,8 @@ class BackendWatchTest {
   private BackendWatch watch;
   private StoppedMemberWatch members;
   private long endedAt;
+  private long frozenUntil;
+  private boolean noThreads;
   private ToIntFunction<String> checkMillis = name -> 0;
 
   /** What a handshake with cp-2 gives, by its port and the time of its start. */
@@ -66,7 +69,7 @@ class BackendWatchTest {
     var balancers = new Balancers();
     servers = new ApiServers(machine, balancers, time);
     var network = new FakeNetwork(time, this::handshake);
-    watch = new BackendWatch(machine, held, network, balancers, servers, time);
+    watch = new BackendWatch(machine, held, network, balancers, servers, this::startThread);
     members = new StoppedMemberWatch(time, servers, time);
   }
 
@@ -157,6 +160,31 @@ class BackendWatchTest {
 
     assertThat(commands).containsExactly("down cp-2", "end cp-2");
     assertThat(endedAt).isEqualTo(1200);
+  }
+
+  @Test
+  void closingThatALoadBalancerMissedIsRepeatedOnceASecond() {
+    cp2 = (port, millis) -> Handshakes.Result.SILENT;
+    frozenUntil = 4000;
+
+    hold(20_000);
+
+    assertThat(commands)
+        .containsExactly("down cp-2", "end cp-2", "end cp-2", "end cp-2", "end cp-2");
+    assertThat(endedAt).isEqualTo(4000);
+    assertThat(node.log).filteredOn(line -> line.contains("does not answer")).hasSize(1);
+  }
+
+  @Test
+  void probesGoOnAfterNoThreadCouldBeStarted() {
+    cp2 = (port, millis) -> Handshakes.Result.SILENT;
+    noThreads = true;
+    assertThatThrownBy(() -> hold(1)).isInstanceOf(OutOfMemoryError.class);
+
+    noThreads = false;
+    run(1500);
+
+    assertThat(commands).containsExactly("down cp-2", "end cp-2");
   }
 
   @Test
@@ -334,6 +362,13 @@ class BackendWatchTest {
     assertThat(endedAt).isEqualTo(end);
   }
 
+  private void startThread(Runnable task) {
+    if (noThreads) {
+      throw new OutOfMemoryError("unable to create native thread");
+    }
+    time.execute(task);
+  }
+
   private static Handshakes.Result silentIf(boolean silent) {
     return silent ? Handshakes.Result.SILENT : Handshakes.Result.ACCEPTED;
   }
@@ -418,7 +453,8 @@ class BackendWatchTest {
     @Override
     public boolean endConnections(Backend backend) {
       endedAt = time.millis();
-      return commands.add("end " + backend.name());
+      commands.add("end " + backend.name());
+      return endedAt >= frozenUntil;
     }
   }
 }

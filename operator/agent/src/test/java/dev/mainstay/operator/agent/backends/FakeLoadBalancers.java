@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Keeps what the agent has set, apart from health. */
-final class FakeLoadBalancers implements LoadBalancers {
+public class FakeLoadBalancers implements LoadBalancers {
   final Set<String> disabled = new TreeSet<>();
   final Set<String> ended = new TreeSet<>();
   final Set<String> drained = new TreeSet<>();

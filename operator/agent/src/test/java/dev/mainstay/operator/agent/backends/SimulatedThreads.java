@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
  * Threads in simulated time. One runs until it sleeps, so each run has the same order. The thread
  * that creates this is one of them.
  */
-final class SimulatedThreads implements Time, Executor, AutoCloseable {
+public final class SimulatedThreads implements Time, Executor, AutoCloseable {
   private final PriorityQueue<Turn> turns =
       new PriorityQueue<>(Comparator.comparingLong(Turn::millis).thenComparingLong(Turn::number));
   private long millis;
