@@ -39,6 +39,7 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
 import dev.mainstay.operator.kube.NotOnlyStatus;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PodDryRuns;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StatusWriter;
@@ -172,14 +173,19 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       EventRecorder events,
       ObjectMapper json,
       Clock clock,
-      LongSupplier nanos) {}
+      LongSupplier nanos,
+      Pace pace) {}
 
   @Override
   public List<EventSource<?, ControlPlaneEndpoint>> prepareEventSources(
       EventSourceContext<ControlPlaneEndpoint> context) {
     var sources =
         new Sources(
-            context, dependencies.namespace(), dependencies.nodes(), dependencies.observer());
+            context,
+            dependencies.namespace(),
+            dependencies.nodes(),
+            dependencies.observer(),
+            dependencies.pace());
     gatherer =
         new Gatherer(
             new Departures(dependencies.nodes()),

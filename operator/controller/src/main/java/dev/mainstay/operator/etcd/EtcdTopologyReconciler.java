@@ -16,6 +16,7 @@ import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.kube.StaleStatusReporter;
@@ -78,6 +79,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final EventRecorder events;
   private final UnknownAnnotations annotations;
   private final Clock clock;
+  private final Pace pace;
   private final Map<String, ReadyNote> failedSteps = new ConcurrentHashMap<>();
 
   /**
@@ -92,7 +94,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       RepairController repairs,
       RecoveryFileProblems recoveryFiles,
       EventRecorder events,
-      Clock clock) {
+      Clock clock,
+      Pace pace) {
+    this.pace = pace;
     this.source = source;
     this.backups = backups;
     this.drains = drains;
@@ -106,7 +110,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   @Override
   public List<EventSource<?, EtcdTopology>> prepareEventSources(
       EventSourceContext<EtcdTopology> context) {
-    return List.of(new ObservationEvents(source, drains), new Resync<>(context, RESYNC));
+    return List.of(new ObservationEvents(source, drains), new Resync<>(context, pace.of(RESYNC)));
   }
 
   @Override

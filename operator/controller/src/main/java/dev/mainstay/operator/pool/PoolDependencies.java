@@ -1,6 +1,7 @@
 package dev.mainstay.operator.pool;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.pool.cluster.Agents;
 import dev.mainstay.operator.pool.cluster.PoolSettings;
 import java.time.Clock;
@@ -17,4 +18,5 @@ public record PoolDependencies(
     PoolMetrics metrics,
     ObjectMapper json,
     Clock clock,
-    LongSupplier nanos) {}
+    LongSupplier nanos,
+    Pace pace) {}

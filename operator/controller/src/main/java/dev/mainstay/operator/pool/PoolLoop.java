@@ -2,6 +2,7 @@ package dev.mainstay.operator.pool;
 
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.cluster.AgentPoller;
 import dev.mainstay.operator.protocol.report.PollPhase;
@@ -35,7 +36,8 @@ public final class PoolLoop implements AutoCloseable {
     var agents = new AgentPoller(on.agents());
     reconciler =
         new PoolReconciler(on, client, nodes, events, agents, secretRefusal, this::changed);
-    thread = Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics)));
+    thread =
+        Thread.ofVirtual().name("pools").start(() -> reconcile(new Rounds(metrics), on.pace()));
     Supplier<Duration> pause = () -> PollPhase.REPLICA.after(on.clock().instant());
     polls = new PeriodicTask("agents of the pools", pause.get(), pause, () -> poll(agents));
   }
@@ -46,13 +48,13 @@ public final class PoolLoop implements AutoCloseable {
     }
   }
 
-  private void reconcile(Rounds rounds) {
+  private void reconcile(Rounds rounds, Pace pace) {
     try {
       while (!closed) {
         changes.drainPermits();
         Duration pause = reconciler.listed() ? rounds.run(reconciler::round) : Rounds.WHILE_BUSY;
         Thread.sleep(BETWEEN_ROUNDS);
-        var _ = changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = changes.tryAcquire(pace.of(pause).toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -70,7 +70,8 @@ final class LeaderParts {
             events,
             probes.json,
             probes.clock,
-            probes.nanos),
+            probes.nanos,
+            probes.pace),
         new EtcdTopologyReconciler(
             probes.etcd,
             new BackupController(
@@ -87,7 +88,8 @@ final class LeaderParts {
             new RepairController(settings.maintenance(), probes.etcd, nodes::state),
             probes.recoveryFiles,
             events,
-            probes.clock),
+            probes.clock,
+            probes.pace),
         drains,
         token,
         new CrdCheck(client, events, probes.json, probes.pools.isPresent()),

@@ -3,6 +3,7 @@ package dev.mainstay.operator.runtime;
 import dev.mainstay.operator.endpoint.observe.TokenWatch;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import dev.mainstay.operator.kube.KubeJson;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
@@ -11,6 +12,7 @@ import dev.mainstay.operator.runtime.api.ApiServers;
 import dev.mainstay.operator.runtime.api.DirectServerSearch;
 import dev.mainstay.operator.runtime.config.Settings;
 import dev.mainstay.operator.runtime.election.LeaderWatch;
+import dev.mainstay.operator.runtime.election.LeaseTimes;
 import dev.mainstay.operator.runtime.jvm.AotCache;
 import dev.mainstay.operator.runtime.jvm.Heap;
 import dev.mainstay.operator.runtime.pages.HttpPages;
@@ -47,6 +49,7 @@ public final class Main {
   private static final Duration JOURNAL_PAUSE = Duration.ofSeconds(1);
 
   private final Settings settings;
+  private final LeaseTimes leaseTimes;
   private final Supplier<Config> api;
   private final KubeJson kubeJson = new KubeJson();
   private final Probes probes;
@@ -61,14 +64,21 @@ public final class Main {
    * Creates a replica.
    *
    * @param api says how to reach the API server; it is asked again for each session
-   * @param nanos monotonic nanoseconds. The leader election does not use them
+   * @param nanos monotonic nanoseconds. The leader election has its own
    */
-  Main(Settings settings, Supplier<Config> api, LongSupplier nanos) {
+  Main(
+      Settings settings,
+      Supplier<Config> api,
+      LongSupplier nanos,
+      Pace pace,
+      LeaseTimes leaseTimes) {
     this.settings = settings;
+    this.leaseTimes = leaseTimes;
     this.api = api;
     var tokens = new TokenWatch(server -> servers().tryToken(server), nanos);
     probes =
-        new Probes(settings, nanos, () -> session != null, () -> api.get().getCaCertFile(), tokens);
+        new Probes(
+            settings, nanos, pace, () -> session != null, () -> api.get().getCaCertFile(), tokens);
     leader = new LeaderParts(settings, probes);
     leaderWatch = new LeaderWatch(settings, probes.clock, nanos);
     readiness =
@@ -93,7 +103,13 @@ public final class Main {
       System.exit(2);
       return;
     }
-    var replica = new Main(settings, () -> Config.autoConfigure(null), System::nanoTime);
+    var replica =
+        new Main(
+            settings,
+            () -> Config.autoConfigure(null),
+            System::nanoTime,
+            Pace.DEFAULT,
+            LeaseTimes.DEFAULT);
     Runtime.getRuntime().addShutdownHook(new Thread(replica::shutdown, "shutdown"));
     Thread.ofVirtual().name("heap").start(new Heap(replica.probes.observer::calm)::watch);
     replica.run();
@@ -105,7 +121,7 @@ public final class Main {
     if (known) {
       probes.watchTargets();
     }
-    try (var _ = leaderWatch.start(this::servers, this::leading);
+    try (var _ = leaderWatch.start(this::servers, this::leading, probes.pace);
         var _ = probes.checkTokens(this::leading);
         HttpPages pages = new ReplicaPages(settings, probes, readiness, () -> session).serve()) {
       if (known) {
@@ -131,6 +147,7 @@ public final class Main {
             new Session(
                 client.get(),
                 settings,
+                leaseTimes,
                 probes.threads,
                 probes.targets,
                 probes::watchTargets,

@@ -23,6 +23,7 @@ import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
 import dev.mainstay.operator.etcd.repair.io.CureNotes;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.pool.KnownPools;
 import dev.mainstay.operator.pool.PoolDependencies;
@@ -56,6 +57,7 @@ final class Probes implements AutoCloseable {
   private static final Duration COMPONENT_ROUND = Duration.ofSeconds(2);
 
   final LongSupplier nanos;
+  final Pace pace;
   final Clock clock = Clock.systemUTC();
   final ObjectMapper json =
       new ObjectMapper()
@@ -85,13 +87,15 @@ final class Probes implements AutoCloseable {
   Probes(
       Settings settings,
       LongSupplier nanos,
+      Pace pace,
       BooleanSupplier apiReachable,
       Supplier<@Nullable String> clusterCa,
       TokenWatch tokens) {
     this.nanos = nanos;
+    this.pace = pace;
     this.tokens = tokens;
     targets = new Targets(settings.stateDir(), json);
-    var fetcher = new Fetcher(json, () -> targets.token().token(), nanos);
+    var fetcher = new Fetcher(json, () -> targets.token().token(), nanos, Fetcher.TIMEOUT);
     observer = new EndpointObserver(settings.node(), threads, fetcher, clock, nanos);
     traffic = new EndpointTraffic(observer, clock);
     peers =
@@ -169,10 +173,12 @@ final class Probes implements AutoCloseable {
             .map(
                 on ->
                     new PoolDependencies(
-                        on, agents, new PoolMetrics(registry), json, clock, nanos));
-    certificateReads = new PeriodicTask("certificates", CERTIFICATE_ROUND, this::readCertificates);
+                        on, agents, new PoolMetrics(registry), json, clock, nanos, pace));
+    certificateReads =
+        new PeriodicTask("certificates", pace.of(CERTIFICATE_ROUND), this::readCertificates);
     componentChecks =
-        new PeriodicTask("components", Duration.ZERO, () -> COMPONENT_ROUND, this::checkComponents);
+        new PeriodicTask(
+            "components", Duration.ZERO, () -> pace.of(COMPONENT_ROUND), this::checkComponents);
   }
 
   /** The nodes of etcd count too, because the drain guard also works without an endpoint. */
@@ -188,7 +194,7 @@ final class Probes implements AutoCloseable {
   PeriodicTask checkTokens(BooleanSupplier leading) {
     return new PeriodicTask(
         "tokens",
-        TOKEN_ROUND,
+        pace.of(TOKEN_ROUND),
         () -> {
           if (tokens.refresh(leading.getAsBoolean() ? apiServers() : Map.of())) {
             observer.endpoints().forEach(observer::changed);

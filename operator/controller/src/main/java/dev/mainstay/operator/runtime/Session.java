@@ -6,6 +6,7 @@ import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.runtime.config.Settings;
 import dev.mainstay.operator.runtime.election.LeaderElection;
 import dev.mainstay.operator.runtime.election.LeaderWatch;
+import dev.mainstay.operator.runtime.election.LeaseTimes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -34,6 +35,7 @@ final class Session implements AutoCloseable {
   Session(
       KubernetesClient client,
       Settings settings,
+      LeaseTimes leaseTimes,
       Executor threads,
       Targets targets,
       Runnable onTargets,
@@ -49,6 +51,7 @@ final class Session implements AutoCloseable {
         new LeaderElection(
             client,
             settings,
+            leaseTimes,
             threads,
             leaders::saw,
             () -> reconcilers.apply(client, informers.nodes()));

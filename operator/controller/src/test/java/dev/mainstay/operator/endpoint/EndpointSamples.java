@@ -44,7 +44,7 @@ public final class EndpointSamples {
 
   /** That of a replica on cp-1. */
   public static EndpointObserver observer(ExecutorService threads) {
-    var fetcher = new Fetcher(new ObjectMapper(), () -> "", System::nanoTime);
+    var fetcher = new Fetcher(new ObjectMapper(), () -> "", System::nanoTime, Fetcher.TIMEOUT);
     return new EndpointObserver("cp-1", threads, fetcher, Clock.systemUTC(), System::nanoTime);
   }
 }

@@ -25,6 +25,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.RepairedCluster;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.Layout;
@@ -394,7 +395,8 @@ class EtcdTopologyReconcilerTest {
                   Runnable::run,
                   () -> prober.time.millis() * 1_000_000),
               this,
-              prober.time);
+              prober.time,
+              Pace.DEFAULT);
     }
 
     void rounds(int count) {

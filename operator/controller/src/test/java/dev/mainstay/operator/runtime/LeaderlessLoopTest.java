@@ -39,6 +39,7 @@ class LeaderlessLoopTest {
 
       // When
       try (var _ = loop.refuse(Integer.MAX_VALUE, "PATCH", "leases", 403)) {
+        loop.skipLease();
         loop.skip(
             Duration.ofSeconds(10),
             () ->

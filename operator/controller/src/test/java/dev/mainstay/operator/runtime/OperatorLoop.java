@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.operator.etcd.client.FakeEtcd;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.runtime.config.Settings;
+import dev.mainstay.operator.runtime.election.LeaseTimes;
 import dev.mainstay.operator.training.ObjectStore;
 import dev.mainstay.operator.training.Refusal;
 import dev.mainstay.operator.training.StandInCluster;
@@ -46,15 +48,18 @@ final class OperatorLoop implements AutoCloseable {
   static final String SECRETS = "/api/v1/namespaces/mainstay-system/secrets";
   private static final String EVENTS = "/api/v1/namespaces/default/events";
 
-  /**
-   * Everything takes seconds. On a machine without free CPU time, however, the operator loses its
-   * lease now and then and has to begin again.
-   */
+  /** Everything takes seconds, unless the machine has no free CPU time. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /** Longer than a test, so that a busy machine does not end it. */
+  private static final Duration LEASE = Duration.ofHours(1);
+
+  private static final Pace PACE = new Pace(Duration.ofSeconds(1));
 
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();
   private final AtomicLong skipped = new AtomicLong();
+  private final AtomicLong leaseSkipped = new AtomicLong();
   private final ConnectionPool pages = new ConnectionPool(System::nanoTime);
   private Settings settings;
   private Main operator;
@@ -78,7 +83,16 @@ final class OperatorLoop implements AutoCloseable {
             .withCaCertFile(environment.get("KUBERNETES_CERTS_CA_FILE"))
             .build();
     settings = Settings.from(environment);
-    operator = new Main(settings, () -> api, () -> System.nanoTime() + skipped.get());
+    var leaseTimes =
+        new LeaseTimes(
+            LEASE,
+            LEASE.dividedBy(2),
+            Duration.ofMillis(250),
+            LeaseTimes.DEFAULT.fresh(),
+            LEASE.multipliedBy(2),
+            () -> System.nanoTime() + leaseSkipped.get());
+    operator =
+        new Main(settings, () -> api, () -> System.nanoTime() + skipped.get(), PACE, leaseTimes);
     thread = new Thread(this::run, "operator");
   }
 
@@ -179,6 +193,11 @@ final class OperatorLoop implements AutoCloseable {
           skipped.set(before + time.multipliedBy(seconds).toNanos());
           assertion.run();
         });
+  }
+
+  /** Lets the time pass in which the leader must renew its Lease. */
+  void skipLease() {
+    leaseSkipped.addAndGet(LEASE.toNanos());
   }
 
   /** Status and reason by type, of the resource named {@code main}. */

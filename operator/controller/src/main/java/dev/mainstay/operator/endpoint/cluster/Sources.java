@@ -7,6 +7,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.MirrorPods;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -56,10 +57,11 @@ public final class Sources {
       EventSourceContext<ControlPlaneEndpoint> context,
       String namespace,
       Nodes nodes,
-      EndpointObserver observer) {
+      EndpointObserver observer,
+      Pace pace) {
     this.nodes = nodes;
     endpoints = context.getPrimaryCache();
-    resync = new Resync<>(context, RESYNC);
+    resync = new Resync<>(context, pace.of(RESYNC));
     daemonSets = ours(DaemonSet.class, "daemonsets", context, namespace);
     configMaps = ours(ConfigMap.class, "configmaps", context, namespace);
     pods = ours(Pod.class, "pods", context, namespace);

@@ -33,9 +33,12 @@ final class AnswerPort implements VipWatch.Line {
   private final InetSocketAddress target;
   private final ExecutorService threads;
   private final LongSupplier nanos;
+  private final Duration timeout;
 
-  /** {@code threads}: one virtual thread per task. */
-  AnswerPort(InetSocketAddress target, ExecutorService threads, LongSupplier nanos) {
+  /** {@code threads}: one virtual thread per task. {@code timeout}: for an answer. */
+  AnswerPort(
+      InetSocketAddress target, ExecutorService threads, LongSupplier nanos, Duration timeout) {
+    this.timeout = timeout;
     this.target = target;
     this.threads = threads;
     this.nanos = nanos;
@@ -91,7 +94,7 @@ final class AnswerPort implements VipWatch.Line {
   }
 
   private Optional<String> answerSince(long started) {
-    long end = started + TIMEOUT.toNanos();
+    long end = started + timeout.toNanos();
     try (var connection = new HttpConnection(target, null, nanos, end)) {
       HttpConnection.Answer answer = connection.ask(REQUEST, AnswerLimit.SMALL, end);
       return answer.status() == 200 ? firstWord(answer.body()) : Optional.empty();

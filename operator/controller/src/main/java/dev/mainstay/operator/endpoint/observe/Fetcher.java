@@ -13,11 +13,12 @@ import java.util.function.Supplier;
 
 /** Reads pages from nodes and other replicas, bounded in time and size. Safe for concurrent use. */
 public final class Fetcher {
-  static final Duration TIMEOUT = Duration.ofSeconds(1);
+  public static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ObjectMapper json;
   private final Supplier<String> token;
   private final ConnectionPool connections;
+  private final Duration timeout;
 
   /**
    * Creates a fetcher.
@@ -25,7 +26,8 @@ public final class Fetcher {
    * @param token that servers require; empty text while this replica has none
    * @param nanos monotonic nanoseconds
    */
-  public Fetcher(ObjectMapper json, Supplier<String> token, LongSupplier nanos) {
+  public Fetcher(ObjectMapper json, Supplier<String> token, LongSupplier nanos, Duration timeout) {
+    this.timeout = timeout;
     this.json = json;
     this.token = token;
     this.connections = new ConnectionPool(nanos);
@@ -46,8 +48,8 @@ public final class Fetcher {
   }
 
   /**
-   * The page {@code http://host:port/path}; empty if no complete answer with status 200 arrives
-   * within a second.
+   * The page {@code http://host:port/path}; empty if no complete answer with status 200 arrives in
+   * time.
    */
   public Optional<String> text(IpAddress host, int port, String path) {
     String secret = token.get();
@@ -55,6 +57,6 @@ public final class Fetcher {
       throw new IllegalArgumentException("the status token has more than one line");
     }
     return connections.page(
-        host.socket(port), path, "Authorization: Bearer " + secret + "\r\n", TIMEOUT);
+        host.socket(port), path, "Authorization: Bearer " + secret + "\r\n", timeout);
   }
 }

@@ -32,7 +32,7 @@ final class VipProber implements AutoCloseable {
         new VipWatch(
             new OutageTracker(address, viewpoint.get().self()),
             viewpoint,
-            new AnswerPort(address.socket(port), threads, nanos),
+            new AnswerPort(address.socket(port), threads, nanos, AnswerPort.TIMEOUT),
             nanos.getAsLong(),
             onTransition,
             onNews);

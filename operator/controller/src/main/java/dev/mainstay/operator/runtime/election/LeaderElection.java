@@ -26,18 +26,7 @@ public final class LeaderElection implements AutoCloseable {
   static final String LEASE = "mainstay";
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
-  // With the usual 15 s, the fault tolerance of etcd could not be on the resource within 10 s after
-  // the leader's node died.
-  private static final Duration LEASE_TIME = Duration.ofSeconds(6);
-
-  /**
-   * The lease is renewed after two seconds. The rest is for a slow etcd. The reconcilers have 1.5 s
-   * to stop before the lease ends.
-   */
-  private static final Duration RENEW_DEADLINE = Duration.ofMillis(4400);
-
-  private static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
-
+  private final LeaseTimes times;
   private final Supplier<AutoCloseable> reconcilers;
   private final SeenLease lease;
   private final LeaderElector elector;
@@ -56,18 +45,20 @@ public final class LeaderElection implements AutoCloseable {
   public LeaderElection(
       KubernetesClient client,
       Settings settings,
+      LeaseTimes times,
       Executor threads,
       Consumer<Optional<LeaderElectionRecord>> onLease,
       Supplier<AutoCloseable> reconcilers) {
+    this.times = times;
     this.reconcilers = reconcilers;
-    lease = new SeenLease(settings.namespace(), LEASE, settings.pod(), onLease);
+    lease = new SeenLease(settings.namespace(), LEASE, settings.pod(), times, onLease);
     var config =
         new LeaderElectionConfigBuilder()
             .withName(LEASE)
             .withLock(lease)
-            .withLeaseDuration(LEASE_TIME)
-            .withRenewDeadline(RENEW_DEADLINE)
-            .withRetryPeriod(RETRY_PERIOD)
+            .withLeaseDuration(times.duration())
+            .withRenewDeadline(times.renewDeadline())
+            .withRetryPeriod(times.retry())
             // The library would release the lease before the reconcilers have stopped.
             .withReleaseOnCancel(false)
             .withLeaderCallbacks(
@@ -139,11 +130,11 @@ public final class LeaderElection implements AutoCloseable {
     try {
       // If the lease has this replica's name from an earlier session, the first write is to come.
       if (!lease.wasWritten()) {
-        Thread.sleep(RETRY_PERIOD);
+        Thread.sleep(times.retry());
       }
       while (!over) {
-        Duration left = RENEW_DEADLINE.minus(lease.sinceRenewal());
-        Thread.sleep(left.plusMillis(1));
+        Duration left = times.renewDeadline().minus(lease.sinceRenewal()).plusMillis(1);
+        Thread.sleep(left.compareTo(times.retry()) < 0 ? left : times.retry());
         if (!over && overdue()) {
           LOG.warn("the lease could not be renewed in time");
           end();
@@ -155,7 +146,7 @@ public final class LeaderElection implements AutoCloseable {
   }
 
   private boolean overdue() {
-    return lease.sinceRenewal().compareTo(RENEW_DEADLINE) > 0;
+    return lease.sinceRenewal().compareTo(times.renewDeadline()) > 0;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.kube.KubeEventRecorder;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PeriodicTask;
 import dev.mainstay.operator.kube.StaleStatusReporter;
 import dev.mainstay.operator.runtime.api.ApiServers;
@@ -69,11 +70,11 @@ public final class LeaderWatch {
   }
 
   /** {@code leading}: whether this replica leads. */
-  public PeriodicTask start(Supplier<ApiServers> servers, BooleanSupplier leading) {
+  public PeriodicTask start(Supplier<ApiServers> servers, BooleanSupplier leading, Pace pace) {
     return new PeriodicTask(
         "status without a leader",
         PAUSE,
-        () -> nobodyLeads() ? AFTER_ROUND : PAUSE,
+        () -> pace.of(nobodyLeads() ? AFTER_ROUND : PAUSE),
         () -> {
           if (!nobodyLeads()) {
             statuses.clear();
@@ -91,7 +92,12 @@ public final class LeaderWatch {
       List<CustomResource<?, ?>> due = resources(reader).stream().filter(this::isDue).toList();
       // After the lists: what a leader writes from now on makes our write fail.
       var _ =
-          new SeenLease(settings.namespace(), LeaderElection.LEASE, settings.pod(), this::saw)
+          new SeenLease(
+                  settings.namespace(),
+                  LeaderElection.LEASE,
+                  settings.pod(),
+                  LeaseTimes.DEFAULT,
+                  this::saw)
               .get(reader);
       if (nobodyLeads()) {
         try (var writer = servers.client(reader.getMasterUrl().toString(), SLOWEST_WRITE);

@@ -24,20 +24,9 @@ import org.jspecify.annotations.Nullable;
  * etcd. So nothing else has to ask it.
  */
 final class SeenLease extends LeaseLock {
-  /**
-   * Longest time without an answer. Two requests are up to 2.2 s apart, and etcd may need some
-   * seconds for one.
-   */
-  private static final Duration PATIENCE = Duration.ofSeconds(7);
-
   private static final int MAX_FAILURES = 2;
 
-  /**
-   * The library renews a second after the last answer, which is more often than needed: each write
-   * costs etcd most. While etcd is slow, each renewal is sent, because the next one may be late.
-   */
-  private static final Duration NEW = Duration.ofMillis(1100);
-
+  private final LeaseTimes times;
   private final String namespace;
   private final String name;
   private final Consumer<Optional<LeaderElectionRecord>> onRead;
@@ -49,23 +38,26 @@ final class SeenLease extends LeaseLock {
   private @Nullable LeaderElectionRecord last;
   private long lastSeen;
   private volatile long renewed;
-  private volatile long answered = System.nanoTime();
+  private volatile long answered;
   private volatile int failures;
 
   SeenLease(
       String namespace,
       String name,
       String identity,
+      LeaseTimes times,
       Consumer<Optional<LeaderElectionRecord>> onRead) {
     super(namespace, name, identity);
     this.namespace = namespace;
     this.name = name;
+    this.times = times;
     this.onRead = onRead;
+    answered = times.now();
   }
 
   /** Time since this replica began its last successful write of the lease. */
   Duration sinceRenewal() {
-    return Duration.ofNanos(System.nanoTime() - renewed);
+    return Duration.ofNanos(times.now() - renewed);
   }
 
   /** Whether this object has ever written the lease. */
@@ -75,7 +67,7 @@ final class SeenLease extends LeaseLock {
 
   /** Whether the API server no longer answers, or cannot reach etcd. */
   boolean serverLost() {
-    return failures >= MAX_FAILURES || System.nanoTime() - answered > PATIENCE.toNanos();
+    return failures >= MAX_FAILURES || times.now() - answered > times.patience().toNanos();
   }
 
   /**
@@ -94,11 +86,11 @@ final class SeenLease extends LeaseLock {
     LeaderElectionRecord now = toRecord(lease);
     if (!now.equals(last)) {
       last = now;
-      lastSeen = System.nanoTime();
+      lastSeen = times.now();
     }
     // The caller compares the result with the wall clock of this node, which may have been changed.
     return now.toBuilder()
-        .renewTime(ZonedDateTime.now(ZoneOffset.UTC).minusNanos(System.nanoTime() - lastSeen))
+        .renewTime(ZonedDateTime.now(ZoneOffset.UTC).minusNanos(times.now() - lastSeen))
         .build();
   }
 
@@ -110,7 +102,7 @@ final class SeenLease extends LeaseLock {
   /** Does nothing if the lease would only be renewed and is new. */
   @Override
   public synchronized void update(KubernetesClient client, LeaderElectionRecord next) {
-    if (own && renews(next) && sinceRenewal().compareTo(NEW) < 0) {
+    if (own && renews(next) && sinceRenewal().compareTo(times.fresh()) < 0) {
       return;
     }
     // The library would keep the time of an earlier session, which hides that this replica had
@@ -133,7 +125,7 @@ final class SeenLease extends LeaseLock {
   }
 
   private synchronized void write(Supplier<Lease> request) {
-    long begun = System.nanoTime();
+    long begun = times.now();
     own = false; // until the answer is here, nobody knows who has the lease
     lease = sent(request);
     own = true;
@@ -158,6 +150,6 @@ final class SeenLease extends LeaseLock {
 
   private synchronized void answered() {
     failures = 0;
-    answered = System.nanoTime();
+    answered = times.now();
   }
 }

@@ -81,13 +81,14 @@ public final class Reconcilers implements AutoCloseable {
     token.keep();
     start();
     pools = startPools.get();
+    Duration round = endpoint.pace().of(ROUND);
     upkeep =
         List.of(
             new PeriodicTask("definitions", Duration.ZERO, () -> CRD_CHECKS, crds::check),
-            new PeriodicTask("other replicas", ROUND, endpoint.peers()::refresh),
+            new PeriodicTask("other replicas", round, endpoint.peers()::refresh),
             new PeriodicTask(
-                "nodes", ROUND, () -> endpoint.nodes().warnOfOversized(endpoint.events())),
-            new PeriodicTask("drain guard", ROUND, drains::cleanUp),
+                "nodes", round, () -> endpoint.nodes().warnOfOversized(endpoint.events())),
+            new PeriodicTask("drain guard", round, drains::cleanUp),
             new PeriodicTask("status token", token.pause(), token::pause, token::keep));
   }
 

@@ -9,18 +9,18 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A server on the loopback device answers as HAProxy does. */
 @Timeout(60)
-@Isolated("the code under test has short timeouts")
 class AnswerPortTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final byte[] ANSWER =
       "HTTP/1.1 200 OK\r\ncontent-length: 7\r\n\r\ncp-1 3\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -35,7 +35,7 @@ class AnswerPortTest {
     server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     port =
         new AnswerPort(
-            (InetSocketAddress) server.getLocalSocketAddress(), threads, System::nanoTime);
+            (InetSocketAddress) server.getLocalSocketAddress(), threads, System::nanoTime, TIMEOUT);
   }
 
   private void accept() {
@@ -52,7 +52,7 @@ class AnswerPortTest {
   }
 
   private boolean touch() {
-    return port.touch(AnswerPort.TIMEOUT);
+    return port.touch(TIMEOUT);
   }
 
   @Test
@@ -93,7 +93,7 @@ class AnswerPortTest {
       var address = (InetSocketAddress) other.getLocalSocketAddress();
 
       // When
-      var _ = new AnswerPort(address, threads, System::nanoTime).touch(AnswerPort.TIMEOUT);
+      var _ = new AnswerPort(address, threads, System::nanoTime, TIMEOUT).touch(TIMEOUT);
 
       // Then
       try (Socket touched = other.accept()) {

@@ -45,7 +45,8 @@ class EndlessAnswerTest {
         () -> "Content-Length: %d\r\n\r\n\"%s\"".formatted(text.get().length() + 2, text.get()),
         Duration.ZERO,
         1);
-    var fetcher = new Fetcher(new ObjectMapper(), () -> "t", System::nanoTime);
+    var fetcher =
+        new Fetcher(new ObjectMapper(), () -> "t", System::nanoTime, Duration.ofMinutes(1));
     await().atMost(Duration.ofMinutes(1)).until(() -> read(fetcher).isPresent());
 
     // When

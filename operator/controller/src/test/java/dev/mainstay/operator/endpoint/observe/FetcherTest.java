@@ -2,7 +2,6 @@ package dev.mainstay.operator.endpoint.observe;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -13,11 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("the code under test has short timeouts")
 class FetcherTest {
-  private final Fetcher fetcher = new Fetcher(new ObjectMapper(), () -> "t", System::nanoTime);
+  private final Fetcher fetcher =
+      new Fetcher(new ObjectMapper(), () -> "t", System::nanoTime, Duration.ofMinutes(1));
 
   /** Ports of the fetcher's connections. */
   private final Set<Integer> clients = ConcurrentHashMap.newKeySet();
@@ -28,17 +26,17 @@ class FetcherTest {
   void requestsShareConnection() {
     // When
     for (int i = 0; i < 5; i++) {
-      awaitPage();
+      readPage();
     }
 
-    // Then: a busy test machine may exceed the time limit, which costs a connection
-    assertThat(clients).hasSizeLessThan(5);
+    // Then
+    assertThat(clients).hasSize(1);
   }
 
   @Test
   void restartedServerAnswersFirstRequest() {
     // Given
-    awaitPage();
+    readPage();
     int port = server.port();
     server.close();
 
@@ -46,7 +44,7 @@ class FetcherTest {
     server = new LocalServer(port, "/page", this::answer);
 
     // Then
-    awaitPage();
+    readPage();
     assertThat(clients).hasSizeGreaterThan(1);
   }
 
@@ -55,12 +53,8 @@ class FetcherTest {
     assertThat(fetcher.text(ip("127.0.0.1"), server.port(), "/missing")).isEmpty();
   }
 
-  private void awaitPage() {
-    int port = server.port();
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> fetcher.text(ip("127.0.0.1"), port, "/page").filter("grün"::equals).isPresent());
+  private void readPage() {
+    assertThat(fetcher.text(ip("127.0.0.1"), server.port(), "/page")).contains("grün");
   }
 
   private Page answer(HttpExchange request) {

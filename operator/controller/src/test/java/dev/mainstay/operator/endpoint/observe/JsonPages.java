@@ -52,7 +52,7 @@ final class JsonPages {
       new ObjectMapper()
           .registerModule(new JavaTimeModule())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-  private static final Fetcher FETCHER = new Fetcher(JSON, () -> "", () -> 0);
+  private static final Fetcher FETCHER = new Fetcher(JSON, () -> "", () -> 0, Fetcher.TIMEOUT);
 
   private JsonPages() {}
 

@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("the code under test has short timeouts")
 class NodePollerTest {
   private static final String REPORT =
       """
@@ -26,7 +24,8 @@ class NodePollerTest {
 
   private final AtomicReference<String> body = new AtomicReference<>(REPORT);
   private final AtomicReference<String> token = new AtomicReference<>("t");
-  private final Fetcher fetcher = new Fetcher(new ObjectMapper(), token::get, System::nanoTime);
+  private final Fetcher fetcher =
+      new Fetcher(new ObjectMapper(), token::get, System::nanoTime, Duration.ofMinutes(1));
 
   @AutoClose
   private final LocalServer server = new LocalServer(0, "/", _ -> new Page(200, body.get()));

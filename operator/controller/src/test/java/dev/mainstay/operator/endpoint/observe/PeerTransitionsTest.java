@@ -140,7 +140,11 @@ class PeerTransitionsTest {
   /** The time of the fetcher stands still, so that a busy machine exceeds its limit less often. */
   private PeerTransitions peers(Executor threads) {
     return new PeerTransitions(
-        new Fetcher(new ObjectMapper().registerModule(new JavaTimeModule()), () -> "t", () -> 0),
+        new Fetcher(
+            new ObjectMapper().registerModule(new JavaTimeModule()),
+            () -> "t",
+            () -> 0,
+            Duration.ofMinutes(1)),
         Clock.fixed(NOW, ZoneOffset.UTC),
         threads,
         ip("127.0.0.2").socket(server.port()),

@@ -18,6 +18,7 @@ import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -91,7 +92,8 @@ final class BackedUpCluster implements EventRecorder {
               RepairedCluster.withoutRounds(),
               new RecoveryFileProblems(_ -> Optional.empty(), Runnable::run, prober.time::nanos),
               this,
-              prober.time);
+              prober.time,
+              Pace.DEFAULT);
     }
     var _ = reconciler.reconcile(topology, this::write);
   }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -30,20 +31,36 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Replicas, each with its own client, compete for one lease in the stand-in API server. */
 @Execution(CONCURRENT)
-@Order(Integer.MAX_VALUE) // the lease has its real times, and a JVM that has just started is slow
 class LeaderElectionTest {
   private static final String NAMESPACE = "mainstay-system";
 
+  /** The library also checks the times on the real clock, so here they are this much longer. */
+  private static final int STRETCH = 100;
+
+  private final AtomicLong nanos = new AtomicLong(1);
+  private final LeaseTimes times =
+      new LeaseTimes(
+          LeaseTimes.DEFAULT.duration().multipliedBy(STRETCH),
+          LeaseTimes.DEFAULT.renewDeadline().multipliedBy(STRETCH),
+          Duration.ofMillis(30),
+          LeaseTimes.DEFAULT.fresh().multipliedBy(STRETCH),
+          LeaseTimes.DEFAULT.patience().multipliedBy(STRETCH),
+          nanos::get);
+
+  /** How often each replica has looked at the lease. */
+  private final List<AtomicInteger> looks = new ArrayList<>();
+
+  private final CountDownLatch requestHangs = new CountDownLatch(1);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicBoolean apiHangs = new AtomicBoolean();
 
@@ -56,6 +73,7 @@ class LeaderElectionTest {
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
           methods.add(request.method());
           while (apiHangs.get()) {
+            requestHangs.countDown();
             sleep(Duration.ofMillis(100));
           }
         }
@@ -79,11 +97,11 @@ class LeaderElectionTest {
   }
 
   @Test
-  void onlyOneReplicaLeadsDuringSlowStart() throws Exception {
+  void onlyOneReplicaLeadsDuringSlowStart() {
     // Given
     var starts = new AtomicInteger();
     var stops = new AtomicInteger();
-    var up = new CountDownLatch(1);
+    var up = new CompletableFuture<AutoCloseable>();
 
     // When
     for (String pod : List.of("a", "b", "c")) {
@@ -91,13 +109,16 @@ class LeaderElectionTest {
           pod,
           () -> {
             starts.incrementAndGet();
-            sleep(Duration.ofSeconds(8));
-            up.countDown();
-            return stops::incrementAndGet;
+            return up.join();
           });
     }
-    assertThat(up.await(60, TimeUnit.SECONDS)).isTrue();
-    sleep(Duration.ofSeconds(2));
+    try {
+      await().atMost(Duration.ofMinutes(1)).until(() -> starts.get() > 0);
+      run(8);
+    } finally {
+      up.complete(stops::incrementAndGet);
+    }
+    run(2);
 
     // Then
     assertThat(starts).hasValue(1);
@@ -113,9 +134,10 @@ class LeaderElectionTest {
 
     // When
     writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
+    skip(Duration.ofSeconds(2));
 
     // Then
-    assertThat(start.ended.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(start.ended.await(30, TimeUnit.SECONDS)).isTrue();
     assertThat(leadership.leading()).isFalse();
   }
 
@@ -146,10 +168,7 @@ class LeaderElectionTest {
             });
 
     // Then
-    for (int i = 0; i < 100 && !leadership.lost(); i++) {
-      sleep(Duration.ofMillis(100));
-    }
-    assertThat(leadership.lost()).isTrue();
+    await().atMost(Duration.ofMinutes(1)).until(leadership::lost);
   }
 
   @Test
@@ -167,9 +186,13 @@ class LeaderElectionTest {
 
     // When
     apiHangs.set(true);
+    skip(Duration.ofSeconds(2));
+    assertThat(requestHangs.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(stopped.getCount()).isOne();
+    skip(Duration.ofMillis(2500));
 
     // Then
-    assertThat(stopped.await(5500, TimeUnit.MILLISECONDS)).isTrue();
+    assertThat(stopped.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -186,10 +209,10 @@ class LeaderElectionTest {
     methods.clear();
 
     // When
-    sleep(Duration.ofSeconds(8));
+    run(8);
 
     // Then
-    assertThat(methods).hasSizeBetween(2, 5).containsOnly("PATCH");
+    assertThat(methods).hasSize(4).containsOnly("PATCH");
   }
 
   @Test
@@ -200,6 +223,9 @@ class LeaderElectionTest {
 
     // When
     candidate("a", start::get);
+    run(5);
+    assertThat(start.begun.getCount()).isOne();
+    skip(Duration.ofMillis(1100));
 
     // Then
     assertThat(start.begun.await(60, TimeUnit.SECONDS)).isTrue();
@@ -207,18 +233,17 @@ class LeaderElectionTest {
   }
 
   @Test
-  void replicaThatDoesNotLeadNoticesHangingServer() {
+  void replicaThatDoesNotLeadNoticesHangingServer() throws Exception {
     // Given
     writeLease("b", ZonedDateTime.now(ZoneOffset.UTC));
-    methods.clear();
     LeaderElection follower = candidate("a", () -> () -> {});
-    // The first request has a TLS handshake. Its late answer would restart the replica's timer.
-    await().atMost(Duration.ofMinutes(1)).until(() -> methods.size() > 1);
+    run(1);
     assertThat(follower.lost()).isFalse();
 
     // When
     apiHangs.set(true);
-    sleep(Duration.ofSeconds(8));
+    assertThat(requestHangs.await(60, TimeUnit.SECONDS)).isTrue();
+    skip(Duration.ofSeconds(8));
 
     // Then
     assertThat(follower.lost()).isTrue();
@@ -239,7 +264,7 @@ class LeaderElectionTest {
           return () -> {};
         });
     for (int second = 1; second <= 8; second++) {
-      sleep(Duration.ofSeconds(1));
+      run(1);
       writeLease("b", behind.plusSeconds(second));
     }
 
@@ -253,7 +278,7 @@ class LeaderElectionTest {
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     writeLease("b", now);
     KubernetesClient client = client();
-    var lease = new SeenLease(NAMESPACE, LeaderElection.LEASE, "a", _ -> {});
+    var lease = new SeenLease(NAMESPACE, LeaderElection.LEASE, "a", times, _ -> {});
     var _ = lease.get(client);
 
     // When
@@ -280,6 +305,29 @@ class LeaderElectionTest {
     assertThat(lease().getSpec().getAcquireTime()).isNotEqualTo(earlier);
   }
 
+  private void skip(Duration time) {
+    nanos.addAndGet(time.multipliedBy(STRETCH).toNanos());
+  }
+
+  /** Advances the clock, and lets each replica make a whole attempt in each second. */
+  private void run(int seconds) {
+    awaitAttempts();
+    for (int i = 0; i < seconds; i++) {
+      skip(Duration.ofSeconds(1));
+      awaitAttempts();
+    }
+  }
+
+  private void awaitAttempts() {
+    for (AtomicInteger count : looks) {
+      int before = count.get();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> count.get() >= before + 2);
+    }
+  }
+
   private LeaderElection candidate(String pod, Supplier<AutoCloseable> reconcilers) {
     var settings =
         Settings.from(
@@ -290,7 +338,11 @@ class LeaderElectionTest {
                 "HOST_IP", "192.0.2.1",
                 "MAINSTAY_DATAPLANE_IMAGE", "mainstay/dataplane:dev",
                 "MAINSTAY_KUBE_VIP_IMAGE", "kube-vip:v1.2.1"));
-    var candidate = new LeaderElection(client(), settings, threads, _ -> {}, reconcilers);
+    var count = new AtomicInteger();
+    looks.add(count);
+    var candidate =
+        new LeaderElection(
+            client(), settings, times, threads, _ -> count.incrementAndGet(), reconcilers);
     opened.add(candidate);
     return candidate;
   }
@@ -321,7 +373,7 @@ class LeaderElectionTest {
             .endMetadata()
             .withNewSpec()
             .withHolderIdentity(holder)
-            .withLeaseDurationSeconds(6)
+            .withLeaseDurationSeconds(Math.toIntExact(times.duration().toSeconds()))
             .withAcquireTime(renewed)
             .withRenewTime(renewed)
             .endSpec()

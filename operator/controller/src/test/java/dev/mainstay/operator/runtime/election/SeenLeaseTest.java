@@ -19,7 +19,9 @@ class SeenLeaseTest {
             .withRequestRetryBackoffLimit(0)
             .build();
     try (var client = new KubernetesClientBuilder().withConfig(closedPort).build()) {
-      var lease = new SeenLease("mainstay-system", LeaderElection.LEASE, "replica", _ -> {});
+      var lease =
+          new SeenLease(
+              "mainstay-system", LeaderElection.LEASE, "replica", LeaseTimes.DEFAULT, _ -> {});
 
       // When
       for (int i = 0; i < 2; i++) {
