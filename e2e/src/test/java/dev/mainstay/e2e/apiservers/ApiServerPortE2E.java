@@ -17,11 +17,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** An endpoint on port 6443. The API servers use this port on all addresses of their nodes. */
 @RequiresDocker
+@Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApiServerPortE2E {
   private static final String NAME = "same-port";

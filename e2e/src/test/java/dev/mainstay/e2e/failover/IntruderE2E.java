@@ -13,10 +13,12 @@ import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.support.Scene;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Somebody else uses the address, on a node or from another machine in its network. */
 @RequiresDocker
+@Tag("whole")
 class IntruderE2E {
   private static final Duration SOON = Duration.ofSeconds(30);
 

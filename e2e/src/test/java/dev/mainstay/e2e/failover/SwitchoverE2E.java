@@ -10,6 +10,7 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.support.Scene;
 import dev.mainstay.e2e.support.SharedCluster;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * request.
  */
 @RequiresDocker
+@Tag("whole")
 public class SwitchoverE2E {
   @Test
   void movesAddressFromCordonedHolder() {

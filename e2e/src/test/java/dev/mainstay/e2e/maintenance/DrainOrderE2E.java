@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The drain guard lets one node go at a time. The part "maintenance" has its other tests. */
 @RequiresDocker
+@Tag("whole")
 class DrainOrderE2E {
   private final List<Drain> waiting = new ArrayList<>();
   private KubeadmCluster cluster;

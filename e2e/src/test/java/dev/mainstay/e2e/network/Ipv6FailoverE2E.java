@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * endpoint of its own, because a change of "main" and its reversal would take two roll-outs.
  */
 @RequiresDocker
+@Tag("whole")
 class Ipv6FailoverE2E {
   private final Mainstay mainstay = SharedCluster.settled();
   private final KubeadmCluster cluster = mainstay.cluster();
@@ -45,7 +46,6 @@ class Ipv6FailoverE2E {
   }
 
   @Test
-  @Tag("whole")
   void endpointBecomesReadyIfIpv6WasOffWhenTheOperatorStarted() {
     // Given
     for (LabNode node : cluster.nodes()) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * first network, all three nodes would have it.
  */
 @RequiresDocker
+@Tag("whole")
 class TwoNetworksE2E {
   private static final int PORT = 7445;
 
@@ -61,14 +62,12 @@ class TwoNetworksE2E {
     assertOneNodeHoldsEachAddress(STRICT_REVERSE_PATH);
   }
 
-  @Tag("whole")
   @Test
   void oneNodeHoldsEachAddressWithStrictArp() {
     assertOneNodeHoldsEachAddress(STRICT_ARP);
   }
 
   /** The subnet of the first interface contains that of the second one, as with 10.0.0.0/8. */
-  @Tag("whole")
   @Test
   void addressIsOnTheInterfaceWithTheSmallerOfTwoOverlappingSubnets() {
     // Given

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** A second endpoint is created, orphaned, adopted again and removed. */
 @RequiresDocker
+@Tag("whole")
 class SecondEndpointE2E {
   private static final String NAME = "second";
   private static final int PORT = 7443;
@@ -81,7 +82,6 @@ class SecondEndpointE2E {
   }
 
   /** The sample sets {@code preempt}, so the address returns to its preferred node. */
-  @Tag("whole")
   @Test
   void addressReturnsToPreferredNodeAfterPowerFailure() {
     // Given
@@ -129,7 +129,6 @@ class SecondEndpointE2E {
   }
 
   /** At this time no cache contains the ports and router IDs of the other endpoint. */
-  @Tag("whole")
   @Test
   void endpointsCreatedTogetherGetDifferentPortsAndRouterIds() {
     try {
@@ -166,7 +165,6 @@ class SecondEndpointE2E {
     }
   }
 
-  @Tag("whole")
   @Test
   void orphanedEndpointIsAdoptedWithoutOutage() {
     // Given
@@ -190,7 +188,6 @@ class SecondEndpointE2E {
     }
   }
 
-  @Tag("whole")
   @Test
   void doesNotTakeAddressInUse() {
     try (Stranger stranger = cluster.stranger(cluster.virtualIp(4))) {
@@ -209,7 +206,6 @@ class SecondEndpointE2E {
   }
 
   /** The message names the commands that add the address to the certificate. */
-  @Tag("whole")
   @Test
   void reportsAddressMissingInCertificate() {
     String address = cluster.subnet().address(120);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
@@ -47,6 +48,10 @@ final class DataPlaneImage {
   private static final Path CA_FILE = Path.of("src/test/resources/etcd-tls/ca.crt");
   private static final long TIMEOUT_SECONDS = 300;
   private static final Optional<String> MISSING = missing(IMAGE, "make images");
+
+  /** A container starts up to five agents at once, and then mostly waits. */
+  private static final Semaphore CONTAINERS =
+      new Semaphore(Runtime.getRuntime().availableProcessors() + 1, true);
 
   private DataPlaneImage() {}
 
@@ -96,6 +101,7 @@ final class DataPlaneImage {
     command.addAll(List.of(options));
     command.addAll(List.of("--user=0", "--entrypoint=bash", IMAGE, "-c", SETUP + script));
     Path archive = Files.createTempFile("mainstay-test", ".tar");
+    CONTAINERS.acquireUninterruptibly();
     try {
       onHost(directory, "tar", "-cf", archive.toString(), ".");
       return exec(new ProcessBuilder(command).redirectInput(archive.toFile()));
@@ -103,6 +109,7 @@ final class DataPlaneImage {
       exec(new ProcessBuilder("docker", "rm", "-f", name));
       throw e;
     } finally {
+      CONTAINERS.release();
       Files.delete(archive);
     }
   }

@@ -10,15 +10,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each case asks during its fault. */
-@Tag("whole")
+/** Each case asks during its fault. CI runs one demotion and the switch outage. */
 class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
+  @Test
+  void clientsLeaveAHolderThatTakesNoNewConnections() throws IOException {
+    clientsLeaveABrokenHolder(IPV4, "ct state established,related accept; drop", "accept");
+  }
+
+  @Tag("whole")
   @ParameterizedTest(name = "{0} in: {1}, out: {2}")
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          192.0.2.   | ct state established,related accept; drop | accept
           192.0.2.   | tcp dport 6443 reject with tcp reset      | accept
           192.0.2.   | accept                                    | tcp dport { 6443, 2379, 2380 } drop
           192.0.2.   | meta length > 1400 drop                   | accept
@@ -37,6 +41,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
         .containsExactly("cp-2 serves", "cp-2 serves", "demoted: cp-1");
   }
 
+  @Tag("whole")
   @Test
   void secondFailoverWorksWhileOneOfFiveIsDeaf() throws IOException {
     nodes = 5;
@@ -49,6 +54,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
   }
 
   /** The quorum is lost in the end, so only HAProxy answers. */
+  @Tag("whole")
   @Test
   void deafSeniorStandbyLeavesTheAddressToTheLastHealthyNode() throws IOException {
     assertThat(
@@ -58,6 +64,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
         .containsExactly("cp-2 serves", "cp-3 serves", "demoted: cp-1");
   }
 
+  @Tag("whole")
   @Test
   void onlyTheAddressOfTheDeafNetworkMoves() throws IOException {
     assertThat(
@@ -69,6 +76,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
   }
 
   /** keepalived announces its addresses again after a minute. */
+  @Tag("whole")
   @Test
   void deafNodeCausesNoFloodOfArpAndDrawsNoClientLater() throws IOException {
     addresses = 8;
@@ -87,6 +95,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
     assertThat(Integer.parseInt(seen.getLast())).isBetween(1, 10);
   }
 
+  @Tag("whole")
   @Test
   void sameFirewallEverywhereMovesNothing() throws IOException {
     assertThat(
@@ -124,6 +133,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
             "\"blockedPeers\":[\"192.0.2.12\",\"192.0.2.13\"]");
   }
 
+  @Tag("whole")
   @Test
   void apiServersDoNotSeeTheProbes() throws IOException {
     assertThat(
@@ -139,6 +149,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
         .satisfies(count -> assertThat(Integer.parseInt(count)).isBetween(1, 30));
   }
 
+  @Tag("whole")
   @Test
   void lastNodeAliveKeepsAnswering() throws IOException {
     assertThat(
@@ -152,6 +163,7 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
   }
 
   /** The configuration of an older operator is the same as with the field turned off. */
+  @Tag("whole")
   @Test
   void turningItOffEndsTheDemotion() throws IOException {
     assertThat(
