@@ -31,9 +31,10 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <!-- The profile "quick" changes these two. -->
+    <!-- The profile "quick" changes these three. -->
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
     <seeds.part>all</seeds.part>
+    <test.classes>same_thread</test.classes>
 
     <!-- The newest operator-framework that resolves. In 5.3 and 5.4, the filter for own writes also drops others'. -->
     <josdk.version>5.2.3</josdk.version>
@@ -321,7 +322,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
+          <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC ${test.jit}</argLine>
           <forkedProcessTimeoutInSeconds>3000</forkedProcessTimeoutInSeconds>
           <trimStackTrace>true</trimStackTrace>
           <systemPropertyVariables>
@@ -360,6 +361,8 @@
       <properties>
         <excludedGroups>daemons</excludedGroups>
         <seeds.part>first</seeds.part>
+        <!-- Beside real daemons, only one class at a time may compute. -->
+        <test.classes>concurrent</test.classes>
         <!-- These JVMs end before the optimising compiler has paid off. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
       </properties>

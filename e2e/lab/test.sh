@@ -28,7 +28,7 @@ tests() {
 }
 
 verify() {
-  tests verify "format, linters and tests without Docker" bash "$LAB/run.sh" ./mvnw -B -ntp -T3 verify "$@"
+  tests verify "format, linters and tests without Docker" bash "$LAB/run.sh" ./mvnw -B -ntp -T1C verify "$@"
 }
 
 # A second cluster would take the CPU that the tests need to see a failover in time.

@@ -177,6 +177,7 @@
             -Djdk.virtualThreadScheduler.parallelism=16
             -Djava.util.concurrent.ForkJoinPool.common.parallelism=16
             -Dkeystore.pkcs12.keyPbeIterationCount=1
+            -Djunit.jupiter.execution.parallel.mode.classes.default=${test.classes}
           </argLine>
         </configuration>
       </plugin>

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sender with a store that misbehaves. */
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
 class SenderFaultsTest {
   private static final String LIST = "GET /backups/?\\?.*list-type";
   private static final String PUT_BACKUP = "PUT /backups/main/etcd-";
