@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Nodes;
+import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.training.StandInApi;
 import io.fabric8.kubernetes.api.model.HostIP;
@@ -73,7 +74,9 @@ class SourcesTest {
               ControlPlaneEndpoint.class);
 
       // Then
-      assertThat(new Sources(context, "mainstay-system", new Nodes(client), observer).list())
+      assertThat(
+              new Sources(context, "mainstay-system", new Nodes(client), observer, Pace.DEFAULT)
+                  .list())
           .hasAtLeastOneElementOfType(Resync.class);
     }
   }
@@ -95,7 +98,11 @@ class SourcesTest {
           new EventSourceContext<>(null, configuration, client, ControlPlaneEndpoint.class);
       var sources =
           new Sources(
-              context, "mainstay-system", new Nodes(client), EndpointSamples.observer(threads));
+              context,
+              "mainstay-system",
+              new Nodes(client),
+              EndpointSamples.observer(threads),
+              Pace.DEFAULT);
       var pods =
           (InformerEventSource<?, ?>)
               sources.list().stream()
