@@ -70,12 +70,33 @@ final class BackendHealth {
           layout,
           "These load balancers send no token yet. Let the rollout replace them");
     }
+    if (eachAnswersSomewhere(reports.values(), snapshot.backendsDown())) {
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.SOME_DO_NOT_ANSWER,
+          ("No node reaches more than %d of %d API servers, although each of them passes the"
+                  + " health check of some node. If this persists for a minute, check the"
+                  + " firewalls and the network between the control-plane nodes: docs/ports.md.")
+              .formatted(up, snapshot.backends()));
+    }
     return new Line(
         Truth.FALSE,
         up == 0 ? EndpointReason.NONE_ANSWERS : EndpointReason.SOME_DO_NOT_ANSWER,
         "%d of %d API servers answer the health check GET %s%s."
             .formatted(
                 up, snapshot.backends(), path, away(plan, Set.copyOf(snapshot.backendsDown()))));
+  }
+
+  /** Then one node's list of the servers that are down would blame the wrong ones. */
+  private static boolean eachAnswersSomewhere(Collection<NodeReport> reports, List<String> down) {
+    List<List<String>> views =
+        reports.stream()
+            .filter(report -> report.backendsUp() > 0)
+            .map(NodeReport::backendsDown)
+            .filter(view -> !view.isEmpty())
+            .toList();
+    return !down.isEmpty()
+        && down.stream().allMatch(server -> views.stream().anyMatch(v -> !v.contains(server)));
   }
 
   private static Line allAnswer(Collection<NodeReport> reports, String path, Layout layout) {

@@ -58,15 +58,33 @@ class BackendHealthTest {
     assertThat(line.message()).contains("member of cp-3", "Service kubernetes");
   }
 
+  @ParameterizedTest(name = "{0}, {1} and {2}")
+  @CsvSource({
+    "200 503 503, 503 200 503, 503 503 200, check the firewalls",
+    "200 503 503, 503 200 503, 503 503 503, 1 of 3 API servers answer",
+    "200 200 503, 200 200 503, stopped, not cp-3"
+  })
+  void firewallBetweenTheNodesIsToldFromFailingServers(
+      String first, String second, String third, String message) {
+    // When
+    Line line = health(report(first, first), report(second, second), report(third, third));
+
+    // Then
+    assertThat(line.reason()).isEqualTo(EndpointReason.SOME_DO_NOT_ANSWER);
+    assertThat(line.message()).contains(message);
+  }
+
   private static NodeReport report(String a, String b) {
     var pair = Map.of("a", loadBalancer(a), "b", loadBalancer(b));
     return new NodeReport("cp-1", null, null, pair, null, null, false, null);
   }
 
-  private static Line health(NodeReport report) {
+  private static Line health(NodeReport... reports) {
     var seen = new SnapshotBuilder(Specs.with(""));
     NODES.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
-    seen.report("cp-1", report);
+    for (int i = 0; i < reports.length; i++) {
+      seen.report(NODES.get(i), reports[i]);
+    }
     return BackendHealth.of(seen.build(), Plans.balancing(NODES));
   }
 
