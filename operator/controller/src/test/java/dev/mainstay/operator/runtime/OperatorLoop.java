@@ -28,10 +28,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.awaitility.Awaitility;
 
 /**
  * The whole operator, as its process starts it, beside a cluster of fakes with one
@@ -57,12 +55,6 @@ final class OperatorLoop implements AutoCloseable {
   private static final Duration LEASE = Duration.ofHours(1);
 
   private static final Pace PACE = new Pace(Duration.ofSeconds(1));
-
-  static {
-    // Awaitility fails for an uncaught exception of any thread in the JVM. The last threads of an
-    // operator that another test has stopped may still try to use its executor.
-    Awaitility.ignoreExceptionByDefault(RejectedExecutionException.class);
-  }
 
   private final StandInCluster cluster;
   private final List<Map.Entry<String, JsonNode>> history = new CopyOnWriteArrayList<>();

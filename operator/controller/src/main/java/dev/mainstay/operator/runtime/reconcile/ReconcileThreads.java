@@ -5,21 +5,39 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lets reconciles run only while all caches are filled. JOSDK starts a reconciler also when waiting
  * for its caches was interrupted, and empties them at a stop while a reconcile still runs. A
  * reconcile that sees no ConfigMaps would give the nodes new numbers. Thread-safe.
  */
-final class ReconcileThreads implements ThreadFactory {
+final class ReconcileThreads {
   private final CountDownLatch opened = new CountDownLatch(1);
   private final Set<Thread> running = new HashSet<>();
   private boolean closed;
 
-  @Override
-  public Thread newThread(Runnable reconcile) {
-    return Thread.ofVirtual().unstarted(() -> run(reconcile));
+  /**
+   * Drops new reconciles after its shutdown. JOSDK shuts it down before it stops the event sources,
+   * and a refusal would be thrown on the thread of whoever sends an event then.
+   */
+  ExecutorService executor() {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        0,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        Thread.ofVirtual().factory(),
+        new ThreadPoolExecutor.DiscardPolicy()) {
+      @Override
+      public void execute(Runnable reconcile) {
+        super.execute(() -> run(reconcile));
+      }
+    };
   }
 
   /** Call it when the caches are filled. */
@@ -44,7 +62,7 @@ final class ReconcileThreads implements ThreadFactory {
     last.forEach(Thread::interrupt);
   }
 
-  private void run(Runnable reconcile) {
+  void run(Runnable reconcile) {
     try {
       opened.await();
       if (enter()) {

@@ -61,7 +61,7 @@ public final class Reconcilers implements AutoCloseable {
                     .withCloseClientOnStop(false)
                     .withMetrics(metrics)
                     .withUseSSAToPatchPrimaryResource(true)
-                    .withExecutorService(Executors.newThreadPerTaskExecutor(threads))
+                    .withExecutorService(threads.executor())
                     .withWorkflowExecutorService(Executors.newVirtualThreadPerTaskExecutor())
                     .withReconciliationTerminationTimeout(TO_END_WHEN_INTERRUPTED)
                     .withCacheSyncTimeout(Duration.ofSeconds(10))

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -59,19 +61,33 @@ class ReconcileThreadsTest {
     assertThat(happened).isEmpty();
   }
 
+  @Test
+  void eventDuringTheStopIsDropped() throws InterruptedException {
+    // Given
+    threads.open();
+    ExecutorService executor = threads.executor();
+    executor.execute(() -> happened.add("before"));
+    executor.shutdown();
+
+    // When
+    executor.execute(() -> happened.add("after"));
+
+    // Then
+    assertThat(executor.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(happened).containsExactly("before");
+  }
+
   private Thread reconcile(Duration time) {
-    Thread thread =
-        threads.newThread(
-            () -> {
-              begun.countDown();
-              try {
-                Thread.sleep(time);
-                happened.add("ended");
-              } catch (InterruptedException e) {
-                happened.add("interrupted");
-              }
-            });
-    thread.start();
-    return thread;
+    Runnable reconcile =
+        () -> {
+          begun.countDown();
+          try {
+            Thread.sleep(time);
+            happened.add("ended");
+          } catch (InterruptedException e) {
+            happened.add("interrupted");
+          }
+        };
+    return Thread.startVirtualThread(() -> threads.run(reconcile));
   }
 }
