@@ -19,11 +19,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Invalid resources are refused with a helpful message, and the existing ones keep working. */
+/**
+ * Invalid resources are refused with a helpful message, and the existing ones keep working. In CI,
+ * {@link SchemaE2E} runs the cases that need no operator.
+ */
 @RequiresDocker
 class BadInputE2E {
   private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -61,6 +65,7 @@ class BadInputE2E {
 
   @ParameterizedTest
   @CsvSource(textBlock = BadEndpoint.REFUSED)
+  @Tag("whole")
   void schemaRefusesEndpoint(String address, int port, String nic, String text) {
     // When
     LabException refusal =
@@ -72,6 +77,7 @@ class BadInputE2E {
 
   @ParameterizedTest
   @CsvSource(textBlock = BadEndpoint.REFUSED_FIELDS)
+  @Tag("whole")
   void schemaRefusesField(String field, String text) {
     // When
     LabException refusal =
@@ -85,6 +91,7 @@ class BadInputE2E {
 
   @ParameterizedTest
   @CsvSource(textBlock = BadEndpoint.CORRECTIONS)
+  @Tag("whole")
   void schemaAcceptsCorrection(String before, String after) {
     // Given
     cluster.apply(BadEndpoint.yaml("paused: true, " + before));
@@ -206,6 +213,7 @@ class BadInputE2E {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = BadTopology.REFUSED)
+  @Tag("whole")
   void schemaRefusesTopology(String spec, String text) {
     // When
     LabException refusal =

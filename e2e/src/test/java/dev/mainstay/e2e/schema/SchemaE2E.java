@@ -141,6 +141,15 @@ class SchemaE2E {
   }
 
   @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = BadTopology.REFUSED)
+  void schemaRefusesTopology(String spec, String text) {
+    // When, Then
+    assertThatThrownBy(() -> apply(BadTopology.yaml(spec)))
+        .isInstanceOf(KubernetesClientException.class)
+        .hasMessageContaining(text);
+  }
+
+  @ParameterizedTest
   @CsvSource(textBlock = BadEndpoint.CORRECTIONS)
   void schemaAcceptsCorrection(String before, String after) {
     // Given
