@@ -128,7 +128,8 @@ final class Probes implements AutoCloseable {
             settings.etcdMetricsPort(),
             settings.httpPort(),
             () -> targets.token().token(),
-            threads);
+            threads,
+            MetricsPort.TIMEOUT);
     var recoveryFile = new RecoveryFileWriter(settings.stateDir(), threads);
     recoveryFileProblem = () -> recoveryFile.problem(settings.recoveryReport()) + "\n";
     recoveryFiles =

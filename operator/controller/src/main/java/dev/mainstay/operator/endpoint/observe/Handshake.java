@@ -23,15 +23,23 @@ final class Handshake {
   /** Long enough for the kernel to repeat a lost SYN once. */
   private static final int STEP_MILLIS = 2000;
 
-  /** The limit of a step starts again with each byte that arrives. */
-  static final Duration WHOLE = Duration.ofMillis(3 * STEP_MILLIS);
+  /** The limit of a step starts again with each byte that arrives, so all together have one too. */
+  private static final long STEPS = 3;
+
+  static final Duration WHOLE = Duration.ofMillis(STEPS * STEP_MILLIS);
 
   private final SSLContext tls = CertificateReader.acceptingAll();
   private final InetSocketAddress target;
   private final ExecutorService threads;
+  private final int stepMillis;
 
   /** {@code threads}: one virtual thread per task. An interrupt closes such a thread's socket. */
   Handshake(InetSocketAddress target, ExecutorService threads) {
+    this(target, threads, STEP_MILLIS);
+  }
+
+  Handshake(InetSocketAddress target, ExecutorService threads, int stepMillis) {
+    this.stepMillis = stepMillis;
     this.target = target;
     this.threads = threads;
   }
@@ -49,7 +57,7 @@ final class Handshake {
   Result attempt(Exchange then) {
     Future<Result> running = threads.submit(() -> connect(then));
     try {
-      return running.get(WHOLE.toMillis(), TimeUnit.MILLISECONDS);
+      return running.get(STEPS * stepMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       return Result.NO_HANDSHAKE;
     } catch (InterruptedException e) {
@@ -63,11 +71,11 @@ final class Handshake {
   private Result connect(Exchange then) throws IOException {
     try (var plain = new Socket(Proxy.NO_PROXY)) {
       try {
-        plain.connect(target, STEP_MILLIS);
+        plain.connect(target, stepMillis);
       } catch (IOException e) {
         return e instanceof SocketTimeoutException ? Result.DROPPED : Result.REFUSED;
       }
-      plain.setSoTimeout(STEP_MILLIS);
+      plain.setSoTimeout(stepMillis);
       try (var socket =
           (SSLSocket)
               tls.getSocketFactory()

@@ -18,12 +18,13 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
   /** Where a replica serves {@link #excerpt}. */
   public static final String PATH = "/etcd-metrics";
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  public static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final int metricsPort;
   private final int pagePort;
   private final Supplier<String> token;
   private final MetricsClient http;
+  private final Duration timeout;
   private boolean opened;
 
   /**
@@ -32,8 +33,11 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
    * @param metricsPort of etcd on every machine
    * @param pagePort of the replicas' pages
    * @param token that the replicas ask for
+   * @param timeout for one page
    */
-  public MetricsPort(int metricsPort, int pagePort, Supplier<String> token, Executor threads) {
+  public MetricsPort(
+      int metricsPort, int pagePort, Supplier<String> token, Executor threads, Duration timeout) {
+    this.timeout = timeout;
     this.metricsPort = metricsPort;
     this.pagePort = pagePort;
     this.token = token;
@@ -51,7 +55,7 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
       var lines = new StringBuilder();
       try {
         var _ =
-            client().read(request, TIMEOUT, new MetricsParser(l -> lines.append(l).append('\n')));
+            client().read(request, timeout, new MetricsParser(l -> lines.append(l).append('\n')));
         return lines.toString();
       } catch (EtcdCallException e) {
         problems.append("# %s: %s\n".formatted(request.uri(), e.getMessage()));
@@ -72,7 +76,7 @@ public final class MetricsPort implements MetricsDetour, AutoCloseable {
     for (HttpRequest.Builder way : ways) {
       HttpRequest request = way.build();
       try {
-        MemberMetrics page = client().read(request, TIMEOUT, new MetricsParser());
+        MemberMetrics page = client().read(request, timeout, new MetricsParser());
         if (page.memberId() == member) {
           return page;
         }

@@ -44,9 +44,6 @@ final class MetricsReader {
   /** A page says nothing about links when it is older than one round and this. */
   private static final Duration GRACE = Duration.ofSeconds(8);
 
-  /** A page takes milliseconds. One that is later counts in the next round. */
-  private static final Duration WAIT = Duration.ofMillis(200);
-
   /** After this many failures a member is asked less often, because it logs each failed request. */
   private static final int PATIENCE = 3;
 
@@ -122,7 +119,8 @@ final class MetricsReader {
             done.countDown();
           });
     }
-    var _ = done.await(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    // A page takes milliseconds. One that is later counts in the next round.
+    var _ = done.await(times.callTimeout().dividedBy(10).toMillis(), TimeUnit.MILLISECONDS);
     Map<Long, Reading> recent = new HashMap<>();
     List<MemberMetrics> measurements = new ArrayList<>();
     for (Source source : sources.values()) {

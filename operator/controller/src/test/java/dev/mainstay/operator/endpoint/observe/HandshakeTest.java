@@ -15,10 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("the code under test has short timeouts")
 class HandshakeTest {
+  private static final int PATIENT_MILLIS = 60_000;
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   @AutoClose private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -37,7 +36,7 @@ class HandshakeTest {
               });
 
       // When
-      Result result = attempt(server);
+      Result result = attempt(server, PATIENT_MILLIS);
 
       // Then
       assertThat(result).isEqualTo(Result.OPEN);
@@ -48,7 +47,7 @@ class HandshakeTest {
   @Test
   void acceptedConnectionAloneProvesNothing() throws IOException {
     try (var mute = new ServerSocket(0, 1, LOOPBACK)) {
-      assertThat(attempt(mute)).isEqualTo(Result.NO_HANDSHAKE);
+      assertThat(attempt(mute, 200)).isEqualTo(Result.NO_HANDSHAKE);
     }
   }
 
@@ -59,10 +58,12 @@ class HandshakeTest {
     closed.close();
 
     // Then
-    assertThat(attempt(closed)).isEqualTo(Result.REFUSED);
+    assertThat(attempt(closed, PATIENT_MILLIS)).isEqualTo(Result.REFUSED);
   }
 
-  private Result attempt(ServerSocket server) {
-    return new Handshake(new InetSocketAddress(LOOPBACK, server.getLocalPort()), threads).attempt();
+  private Result attempt(ServerSocket server, int stepMillis) {
+    return new Handshake(
+            new InetSocketAddress(LOOPBACK, server.getLocalPort()), threads, stepMillis)
+        .attempt();
   }
 }

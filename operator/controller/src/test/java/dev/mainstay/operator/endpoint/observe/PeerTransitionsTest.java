@@ -25,10 +25,8 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Uses a real HTTP server, to test what is sent over the network. */
-@Isolated("the code under test has short timeouts")
 class PeerTransitionsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final String PAGE =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,11 +13,10 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Member 1 and a replica run on 127.0.0.1. Member 2 is on another machine. */
-@Isolated("the code under test has short timeouts")
 class MetricsPortTest {
+  private static final Duration PATIENT = Duration.ofMinutes(1);
   private static final String NODE = FakeEtcd.host(1);
   private static final String ELSEWHERE = FakeEtcd.host(2);
 
@@ -42,7 +42,8 @@ class MetricsPortTest {
             etcd.port(),
             replica.getAddress().getPort(),
             () -> "secret",
-            Executors.newVirtualThreadPerTaskExecutor());
+            Executors.newVirtualThreadPerTaskExecutor(),
+            PATIENT);
   }
 
   @AfterEach
@@ -90,7 +91,7 @@ class MetricsPortTest {
     var threads = Executors.newVirtualThreadPerTaskExecutor();
     threads.shutdown();
 
-    try (var late = new MetricsPort(etcd.port(), 0, () -> "secret", threads)) {
+    try (var late = new MetricsPort(etcd.port(), 0, () -> "secret", threads, PATIENT)) {
       assertThatThrownBy(() -> late.read(1, NODE, Optional.empty()))
           .isInstanceOf(EtcdCallException.class);
     }

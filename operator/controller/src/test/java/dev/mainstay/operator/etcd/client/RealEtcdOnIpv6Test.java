@@ -69,7 +69,9 @@ class RealEtcdOnIpv6Test {
   @Test
   void memberAnswersOnEveryPath() throws Exception {
     try (var client = new GrpcEtcdClient(TlsFiles.ofHost(folder));
-        var port = new MetricsPort(metricsPort, 0, () -> "", Thread::startVirtualThread)) {
+        var port =
+            new MetricsPort(
+                metricsPort, 0, () -> "", Thread::startVirtualThread, MetricsPort.TIMEOUT)) {
       // When
       MemberStatus status =
           await()

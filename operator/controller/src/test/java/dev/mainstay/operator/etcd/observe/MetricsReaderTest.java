@@ -22,11 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Checks how often metrics are read, and that the rounds do not wait for them. */
 @Timeout(60)
-@Isolated("the code under test has short timeouts")
 class MetricsReaderTest {
   private static final ProbeTimes TIMES =
       new ProbeTimes(

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
-@Isolated("the code under test has short timeouts")
+@Isolated("sets system properties that every client reads")
 class ApiServersTest {
   /** The stand-in listens on 127.0.0.1 only. */
   @Test
