@@ -84,7 +84,7 @@ bench-maintenance: ## which writes fail in drains, a rolling reboot and the rest
 bench-failover: ## how long new connections fail: every profile with 10 runs, every peer with 5; two hours and more, goes on where it was stopped (ARGS="--minutes 20")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset failover $(ARGS)
 
-bench-partial-failures: ## how long requests fail while one node half works, beside kube-vip; about 30 minutes, goes on where it was stopped (ARGS="--rows firewall")
+bench-partial-failures: ## how long requests fail while one node half works, beside kube-vip; about 40 minutes, goes on where it was stopped (ARGS="--rows firewall")
 	@bash $(LAB)/prepare.sh kube-vip && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset partial-failures $(ARGS)
 
 bench-throughput: ## what HAProxy in the path costs, and what it carries; about 15 minutes

@@ -6,7 +6,7 @@ backup:
   # With kubeadm 1.34.0 and 1.34.1, whose etcd image cannot restore:
   # image: registry.k8s.io/etcd:3.6.5-0
 
-# The operator may guard drains. It repairs nothing unless an EtcdTopology has the mode Repair.
+# The operator may guard drains and move a slow leader. It repairs nothing else unless an EtcdTopology has the mode Repair.
 maintenance:
   enabled: true
 

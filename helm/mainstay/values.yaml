@@ -126,7 +126,8 @@ backup:
   keys: true
 
 maintenance:
-  # Lets an EtcdTopology have spec.disruption.guard and spec.actions.mode Repair. The operator may then
+  # Lets an EtcdTopology have spec.disruption.guard, spec.actions.moveSlowLeader and
+  # spec.actions.mode Repair. The operator may then
   # create PodDisruptionBudgets in its namespace, and changes etcd as these fields specify.
   enabled: false
 

@@ -20,5 +20,8 @@ spec:
     keepDays: 7
   disruption:
     guard: true
-  # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd-repairs.md.
-  # actions: {mode: Repair}
+  actions:
+    # Moves etcd's leadership off a member with a slow disk. See docs/slow-members.md.
+    moveSlowLeader: true
+    # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd-repairs.md.
+    # mode: Repair

@@ -63,7 +63,7 @@ spec:
                 properties:
                   detectPartialFailures:
                     default: true
-                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, releases the virtual IPs to the other nodes. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md."
+                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, releases the virtual IPs to the other nodes. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md. With any provider, false also stops avoiding an API server with a bad certificate or a slow etcd member."
                     type: boolean
                   preempt:
                     default: false

@@ -86,6 +86,9 @@ spec:
                     - Recommend
                     - Repair
                     type: string
+                  moveSlowLeader:
+                    description: "Moves etcd's leadership off a member whose disk is much slower than those of the others: docs/slow-members.md. It works in every mode, and no mode turns it on. The chart's value maintenance.enabled must be true."
+                    type: boolean
                 type: object
               backup:
                 description: "Takes backups, and verifies each with a test restore: docs/backup.md. The chart's value backup.enabled must be true."
@@ -1392,7 +1395,7 @@ spec:
                     maxItems: 16
                     type: array
                   leaderMoves:
-                    description: "Recent etcd leadership transfers away from a cordoned node, oldest first. They do not count as LeaderChurn."
+                    description: "Recent etcd leadership transfers away from a cordoned node or a slow disk, oldest first. They do not count as LeaderChurn."
                     items:
                       properties:
                         term:

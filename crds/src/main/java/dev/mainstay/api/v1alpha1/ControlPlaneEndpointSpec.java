@@ -211,7 +211,9 @@ public record ControlPlaneEndpointSpec(
           @JsonPropertyDescription(
               "Whether a node that still runs but cannot serve clients, for example behind a"
                   + " firewall, releases the virtual IPs to the other nodes. Needs three nodes and"
-                  + " the provider HAProxyKeepalived: docs/partial-failures.md.")
+                  + " the provider HAProxyKeepalived: docs/partial-failures.md. With any provider,"
+                  + " false also stops avoiding an API server with a bad certificate or a slow"
+                  + " etcd member.")
           @Nullable Boolean detectPartialFailures) {
     static final Failover DEFAULT = new Failover(Profile.Balanced, false);
 

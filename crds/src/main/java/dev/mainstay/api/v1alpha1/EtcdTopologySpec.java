@@ -92,6 +92,11 @@ public record EtcdTopologySpec(
     return actions.mode() == ActionMode.Repair;
   }
 
+  /** Whether any repair is asked for, by the mode or by {@code actions.moveSlowLeader}. */
+  public boolean wantsAnyRepair() {
+    return wantsRepairs() || actions.moveSlowLeader();
+  }
+
   /** Whether {@code disruption.guard} is true. */
   public boolean guardsDrains() {
     return disruption != null && disruption.guard();
@@ -249,9 +254,20 @@ public record EtcdTopologySpec(
                   + " NOSPACE recovery on a full database, and moves the leadership off a cordoned"
                   + " node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled"
                   + " must be true.")
-          ActionMode mode) {
+          ActionMode mode,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+          @JsonPropertyDescription(
+              "Moves etcd's leadership off a member whose disk is much slower than those of the"
+                  + " others: docs/slow-members.md. It works in every mode, and no mode turns it on."
+                  + " The chart's value maintenance.enabled must be true.")
+          boolean moveSlowLeader) {
     public Actions {
       mode = mode == null ? ActionMode.Observe : mode;
+    }
+
+    /** Without moves of a slow leader. */
+    public Actions(ActionMode mode) {
+      this(mode, false);
     }
   }
 

@@ -25,8 +25,8 @@ public record RepairStatus(
         List<MemberNode> nodes,
     @Size(max = GuardStatus.MAX_MOVES)
         @JsonPropertyDescription(
-            "Recent etcd leadership transfers away from a cordoned node, oldest first. They"
-                + " do not count as LeaderChurn.")
+            "Recent etcd leadership transfers away from a cordoned node or a slow disk,"
+                + " oldest first. They do not count as LeaderChurn.")
         List<LeaderMove> leaderMoves) {
   public static final RepairStatus EMPTY = new RepairStatus(List.of(), List.of(), List.of());
   static final int MAX_ACTIONS = 16;

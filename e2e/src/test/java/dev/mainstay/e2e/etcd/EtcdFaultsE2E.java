@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.etcd.external.ExternalTopology;
 import dev.mainstay.e2e.lab.Etcdctl;
@@ -26,6 +27,16 @@ import org.junit.jupiter.api.Test;
 @Tag("whole")
 class EtcdFaultsE2E {
   private static final String ETCD = "^etcd ";
+
+  /** Of the connections that the peer has opened, the two streams have sent most segments. */
+  private static final String STALL_ONE_STREAM =
+      """
+      port=$(ss -HOtni state established "sport = :2380 and dst $PEER" |
+        sed -E "s/.*$PEER.?:([0-9]+).*data_segs_out:([0-9]+).*/\\2 \\1/" | sort -n | awk 'END {print $2}')
+      nft "add table inet lab_stall
+        add chain inet lab_stall out { type filter hook postrouting priority raw; }
+        add rule inet lab_stall out tcp sport 2380 tcp dport $port meta length > 60 drop"
+      """;
 
   private Mainstay mainstay;
   private KubeadmCluster cluster;
@@ -112,6 +123,43 @@ class EtcdFaultsE2E {
       assertThat(mainstay.etcd().at("/status/quorumText").asText()).isEqualTo("2/3");
     } finally {
       cluster.faults().restoreNetwork(victim);
+    }
+  }
+
+  /** How long TCP waits after a partition is chance, so a rule keeps one connection waiting. */
+  @Test
+  void returnedFollowerCountsOnlyWhenAllItsConnectionsWork() {
+    // Given
+    LabNode leader = mainstay.etcdLeader();
+    LabNode away = cluster.others(leader).getFirst();
+    LabNode other = cluster.others(leader).getLast();
+    var manual = new Guide("troubleshooting.md", cluster);
+    var _ = manual.run("PEER=" + away.address() + "\n" + STALL_ONE_STREAM, other);
+    cluster.faults().cutNetwork(away);
+    try {
+      mainstay.awaitTolerance(0, LONG);
+      Waiting.sleep(Duration.ofSeconds(10));
+
+      // When
+      cluster.faults().restoreNetwork(away);
+
+      // Then
+      mainstay.awaitEtcd("all participate", LONG, s -> s.path("quorumText").asText().equals("3/3"));
+      for (int i = 0; i < 25; i++) {
+        assertThat(mainstay.etcd().at("/status/quorum/faultToleranceNow").asInt()).isZero();
+        Waiting.sleep(Duration.ofSeconds(1));
+      }
+
+      // When
+      for (LabNode node : List.of(away, other)) {
+        var _ = manual.run(manual.block("End etcd's peer connections"), node);
+      }
+
+      // Then
+      System.out.println("links confirmed after " + mainstay.awaitTolerance(1, LONG));
+    } finally {
+      cluster.exec(other, "nft", "delete table inet lab_stall");
+      cluster.faults().mendAll();
     }
   }
 

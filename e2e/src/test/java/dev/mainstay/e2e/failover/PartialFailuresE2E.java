@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.Impairment;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.PartialFailures;
 import dev.mainstay.e2e.lab.AddressTimeline;
@@ -21,7 +22,6 @@ import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.ServiceSteps;
 import dev.mainstay.e2e.services.Services;
 import dev.mainstay.e2e.services.WebPods;
-import dev.mainstay.e2e.support.Impairment;
 import dev.mainstay.e2e.support.SharedCluster;
 import dev.mainstay.e2e.support.StaticPods;
 import java.time.Duration;

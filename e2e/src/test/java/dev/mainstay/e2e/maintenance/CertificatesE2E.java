@@ -8,16 +8,20 @@ import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.lab.HeldConnection;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.services.Events;
+import dev.mainstay.e2e.support.NewConnections;
 import dev.mainstay.e2e.support.SharedCluster;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
@@ -25,6 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows {@code docs/certificates.md}, before and after the certificates have expired. */
 @RequiresDocker
@@ -43,6 +49,14 @@ class CertificatesE2E {
       openssl x509 -in apiserver.crt -CA ca.crt -CAkey ca.key -out aged.crt \
         -not_before "$(date -ud "$END - 365 days" +%Y%m%d%H%M%SZ)" -not_after "$(date -ud "$END" +%Y%m%d%H%M%SZ)"
       mv aged.crt apiserver.crt
+      """;
+
+  private static final String WITHOUT_ADDRESS =
+      """
+      cd /etc/kubernetes/pki
+      names=$(openssl x509 -in apiserver.crt -noout -ext subjectAltName | sed "1d; s/IP Address/IP/g; s/, IP:$VIP\\b//")
+      openssl x509 -in apiserver.crt -CA ca.crt -CAkey ca.key -days 365 -out other.crt -extfile <(echo "subjectAltName=$names")
+      mv other.crt apiserver.crt
       """;
 
   /** Long enough for each API server to load its certificate and for each replica to read it. */
@@ -111,6 +125,58 @@ class CertificatesE2E {
 
     // Then
     awaitHealthy();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lacks virtual IP", "has expired"})
+  void clientsAvoidOneBadCertificate(String flaw) throws IOException {
+    // Given
+    LabNode node = cluster.node("cp-3");
+    var _ = guide.run("cp /etc/kubernetes/pki/apiserver.crt /root", node);
+    List<HeldConnection> open = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      open.add(HeldConnection.open(mainstay.virtualIp(), Mainstay.PORT, LONG));
+    }
+    Instant began = Instant.now();
+
+    // When
+    var _ =
+        guide.run(
+            flaw.equals("has expired")
+                ? "END=" + began.minusSeconds(60) + "\n" + END_AT
+                : "VIP=" + mainstay.virtualIp() + "\n" + WITHOUT_ADDRESS,
+            node);
+
+    // Then
+    Waiting.until(
+        "the server is avoided",
+        LONG,
+        PAUSE,
+        () -> {
+          use(open);
+          return !NewConnections.servers(mainstay).contains(node.name())
+              && "2/3".equals(mainstay.endpoint().getStatus().backends());
+        });
+    printTime("the server was avoided", began);
+    new Events(cluster, "ControlPlaneEndpoint", "main")
+        .await("CertificateRefused", "on cp-3 " + flaw);
+    var _ =
+        guide.run(
+            "for i in $(seq 18); do kubectl --server=https://%s:%d get --raw /version; done"
+                .formatted(mainstay.virtualIp(), Mainstay.PORT),
+            cluster.node("cp-1"));
+    use(open);
+    open.forEach(HeldConnection::close);
+
+    // When
+    var _ = guide.run("mv /root/apiserver.crt /etc/kubernetes/pki", node);
+
+    // Then
+    NewConnections.awaitOnly(mainstay, cluster.nodes());
+  }
+
+  private static void use(List<HeldConnection> open) {
+    assertThat(open).allSatisfy(connection -> connection.exchange("/version"));
   }
 
   @Test

@@ -243,6 +243,12 @@ public final class BenchMain {
         add(turn, new PartialMeasurement(installation, cluster).take(scenario), agenda);
       }
     }
+    // Last, because these runs change the installation.
+    for (Turn turn : agenda.rowByRow(system)) {
+      if (turn.row().key().scenario() == Scenario.SLOW_LEADER && !timeIsUp()) {
+        add(turn, new SlowLeaderMeasurement(installation, cluster).take(), agenda);
+      }
+    }
   }
 
   /** Each system gets a new cluster, because it changes the worker and the API servers. */

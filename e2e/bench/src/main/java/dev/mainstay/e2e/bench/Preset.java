@@ -57,7 +57,8 @@ public enum Preset {
               .toList();
       case MAINTENANCE -> List.of(MaintenanceSection.table(runs));
       case PREFER_LOCAL -> List.of(PreferLocalSection.table(runs));
-      case PARTIAL_FAILURES -> List.of(PartialFailuresSection.table(runs));
+      case PARTIAL_FAILURES ->
+          List.of(PartialFailuresSection.table(runs), PartialFailuresSection.slowLeader(runs));
     };
   }
 
@@ -95,6 +96,7 @@ public enum Preset {
   private static int failover(RowKey key) {
     if (key.scenario().onlyWithClients()
         || key.scenario().partial().isPresent()
+        || key.scenario() == Scenario.SLOW_LEADER
         || key.system().onlyWithClients()
         || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
@@ -126,7 +128,7 @@ public enum Preset {
   }
 
   private static int partialFailures(RowKey key) {
-    if (key.scenario().partial().isPresent()) {
+    if (key.scenario().partial().isPresent() || key.scenario() == Scenario.SLOW_LEADER) {
       return key.system().competitor() ? 1 : 3;
     }
     return key.equals(PartialFailuresSection.POWER_LOSS) ? 3 : 0;
@@ -139,7 +141,7 @@ public enum Preset {
       case SWITCHOVER, ROLLOUT -> 3;
       case UPGRADE, OTHER_NODE_KILL, ETCD_STOP -> 0;
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> 0;
-      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS -> 0;
+      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER -> 0;
     };
   }
 

@@ -72,7 +72,7 @@ class BenchOptionsTest {
     assertThat(shown(parse("--preset partial-failures", "mainstay-balanced,firewall", null)))
         .isEqualTo(
             "node-kill=3 deaf-holder=3 deaf-standby=3 firewall=3 lost-peers=3 small-mtu=3"
-                + " heavy-loss=3 kube-vip-default/firewall=1");
+                + " heavy-loss=3 slow-leader=3 kube-vip-default/firewall=1");
   }
 
   @Test

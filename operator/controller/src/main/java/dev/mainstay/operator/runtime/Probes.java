@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
+import dev.mainstay.operator.endpoint.observe.CertificateRefusals;
 import dev.mainstay.operator.endpoint.observe.CertificateWatch;
 import dev.mainstay.operator.endpoint.observe.ComponentClient;
 import dev.mainstay.operator.endpoint.observe.ComponentWatch;
@@ -70,6 +71,7 @@ final class Probes implements AutoCloseable {
   final PeerTransitions peers;
   final BackgroundLookups lookups;
   private final CertificateWatch certificates;
+  private final CertificateRefusals refusals;
   private final PeriodicTask certificateReads;
   final ComponentWatch components;
   private final PeriodicTask componentChecks;
@@ -105,11 +107,12 @@ final class Probes implements AutoCloseable {
             threads,
             settings.hostAddress().socket(settings.httpPort()),
             observer::changed);
+    Supplier<CertificateFiles> files =
+        () -> new CertificateFiles(settings, clusterCa.get(), etcdSecrets());
     certificates =
-        new CertificateWatch(
-            settings.apiPort(),
-            served -> new CertificateFiles(settings, clusterCa.get(), etcdSecrets()).dates(served),
-            nanos);
+        new CertificateWatch(settings.apiPort(), served -> files.get().dates(served), nanos);
+    refusals =
+        new CertificateRefusals(certificates, observer, () -> files.get().clusterAuthorities());
     components =
         new ComponentWatch(
             settings.node(),
@@ -209,6 +212,7 @@ final class Probes implements AutoCloseable {
 
   private void readCertificates() {
     certificates.refresh(apiServers(), clock.instant());
+    refusals.refresh(targets.endpoints(), clock.instant());
   }
 
   private Map<String, IpAddress> apiServers() {

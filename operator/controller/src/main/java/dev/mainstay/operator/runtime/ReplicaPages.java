@@ -54,7 +54,13 @@ record ReplicaPages(
         .check("/healthz", () -> true)
         .check("/readyz", readiness::ever)
         .open(ExcludedNodes.PATH, () -> probes.etcd.exclusions().current().map(ExcludedNodes::page))
-        .open(LeavingNodes.PATH, () -> probes.traffic.page(probes.etcd.refusing()))
+        .open(
+            LeavingNodes.PATH,
+            () ->
+                probes.traffic.page(
+                    probes.targets.endpoints(),
+                    probes.etcd.refusing(),
+                    probes.etcd.slowFollowers()))
         .text(
             "/metrics",
             () -> {

@@ -91,6 +91,7 @@ public enum EndpointReason implements Reason {
   SEVERAL_HOLDERS("SeveralHolders"),
   VIEWS_DISAGREE("ViewsDisagree"),
   OTHER_CLUSTER("OtherCluster"),
+  CERTIFICATE_REFUSED("CertificateRefused"),
   SOME_DO_NOT_ANSWER("SomeDoNotAnswer"),
   NONE_ANSWERS("NoneAnswers"),
   ONLY_ONE_NODE("OnlyOneNode"),

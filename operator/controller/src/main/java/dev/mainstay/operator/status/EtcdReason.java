@@ -65,6 +65,7 @@ public enum EtcdReason implements Reason {
   SLOW_FSYNC("SlowFsync"),
   SLOW_COMMIT("SlowCommit"),
   HIGH_PEER_LATENCY("HighPeerLatency"),
+  SLOW_MEMBER("SlowMember"),
   METRICS_UNAVAILABLE("MetricsUnavailable"),
   // VersionsSupported.
   UNIFORM("Uniform"),

@@ -13,6 +13,8 @@ import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.Truth;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -261,13 +263,23 @@ public record StatusView(
         new Fact(
             state.name(), state == State.Unknown ? Mark.UNKNOWN : Mark.of(state == State.Healthy)),
         Objects.requireNonNullElse(status.summary(), "")
-            + (report.stale() ? " This observation is stale." : ""),
+            + (report.stale() ? " This observation is stale." : "")
+            + performanceProblem(status),
         tolerance == null
             ? Fact.UNKNOWN
             : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
         report.spacePlan(),
         status.backup() == null ? null : BackupLine.of(status.backup()),
         GuardLines.of(status.drainGuard()));
+  }
+
+  private static String performanceProblem(EtcdTopologyStatus status) {
+    return Stream.ofNullable(status.conditions())
+        .flatMap(List::stream)
+        .filter(c -> c.type().equals(ConditionType.PERFORMANCE_HEALTHY.text()))
+        .filter(c -> c.status().equals(Truth.FALSE.text()))
+        .map(c -> " " + c.message())
+        .collect(Collectors.joining());
   }
 
   private static Stream<MemberStatus> members(EtcdTopologyStatus status) {

@@ -41,6 +41,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * Everything else has the value that it has in a healthy cluster.
  */
 public final class SnapshotBuilder {
+  public final Map<String, String> refusedCertificates = new HashMap<>();
   public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   private final ControlPlaneEndpoint endpoint = new ControlPlaneEndpoint();
@@ -330,7 +332,7 @@ public final class SnapshotBuilder {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
     SpecValues.addresses(endpoint.getSpec())
         .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
-    var view = new EndpointView(answers, sights, List.of(), ports);
+    var view = new EndpointView(answers, sights, List.of(), ports, refusedCertificates);
     List<IpAddress> addresses =
         endpoint.getSpec().routed() ? List.of() : SpecValues.addresses(endpoint.getSpec());
     return new Snapshot(

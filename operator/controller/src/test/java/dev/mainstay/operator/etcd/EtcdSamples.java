@@ -68,7 +68,7 @@ public final class EtcdSamples {
       boolean apiReachable,
       List<Answer> answers,
       Performance pages) {
-    return new Round(time, nodes, apiReachable, answers, Map.of(), "", pages, others);
+    return new Round(time, nodes, apiReachable, answers, Map.of(), "", pages, others, false);
   }
 
   /** Without {@code endpoints}, the etcd is that of kubeadm. It should survive one failure. */
@@ -86,7 +86,7 @@ public final class EtcdSamples {
     Layout layout = endpoints.isEmpty() ? Layout.KUBEADM : Layout.OTHER;
     return new EtcdTargets(
         name, port, nodes, true, tolerance, endpoints, Map.of(), members, false, false, List.of(),
-        layout, 0, List.of());
+        layout, 0, List.of(), false);
   }
 
   /** On the usual port. {@code election}: the timeout in the spec, or 0. */
@@ -99,7 +99,7 @@ public final class EtcdSamples {
       int election) {
     return new EtcdTargets(
         "main", 2379, nodes, api, 1, urls, Map.of(), 0, false, false, others, layout, election,
-        List.of());
+        List.of(), false);
   }
 
   /** Probes an external etcd each second, and expects no fault tolerance of it. */
@@ -114,7 +114,8 @@ public final class EtcdSamples {
         null,
         null,
         null,
-        Map.of());
+        Map.of(),
+        false);
   }
 
   /**

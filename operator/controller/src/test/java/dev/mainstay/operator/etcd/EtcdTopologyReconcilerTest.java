@@ -120,7 +120,7 @@ class EtcdTopologyReconcilerTest {
     replica.rounds(20);
     int before = replica.writes;
 
-    // When: the answer changes at once, the number after two rounds, the state after the hold time
+    // When: the answer changes at once, the number and the state after two rounds
     sim.set(2, Fate.DOWN);
     replica.rounds(1);
     List<String> safe = replica.status().disruption().nodes();
@@ -133,7 +133,7 @@ class EtcdTopologyReconcilerTest {
     assertThat(soon).isZero();
     assertThat(safe).containsExactly("cp-3");
     assertThat(number).isEqualTo(2);
-    assertThat(replica.writes - before).isEqualTo(3);
+    assertThat(replica.writes - before).isEqualTo(2);
     assertThat(replica.status().state()).isEqualTo(State.AtRisk);
     assertThat(replica.events).containsExactly("normal Healthy", "warning AtRisk");
   }
@@ -192,11 +192,13 @@ class EtcdTopologyReconcilerTest {
     // Then
     List<Transition> filled =
         replica.status().history().subList(written, replica.status().history().size());
-    assertThat(filled).extracting(Transition::to).containsExactly(State.QuorumLost, State.Healthy);
+    assertThat(filled)
+        .extracting(Transition::to)
+        .containsExactly(State.QuorumLost, State.AtRisk, State.Healthy);
     assertThat(Instant.parse(filled.get(0).time())).isBetween(lost, lost.plusSeconds(15));
     assertThat(Instant.parse(filled.get(1).time())).isBetween(back, back.plusSeconds(5));
     assertThat(replica.events)
-        .containsExactly("normal Healthy", "warning QuorumLost", "normal Healthy");
+        .containsExactly("normal Healthy", "warning QuorumLost", "normal AtRisk", "normal Healthy");
   }
 
   @Test

@@ -174,7 +174,8 @@ class AlertMetricsTest {
                   9,
                   Map.of("cp-1", ip("127.0.0.1")),
                   Map.of(),
-                  0)));
+                  0,
+                  true)));
       watches.update(List.of(EtcdSamples.watch("main", List.of(etcd.url(1)), "")));
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))

@@ -40,7 +40,9 @@ public enum Scenario {
   FIREWALL("firewall", 2, 60),
   LOST_PEERS("lost-peers", 2, 60),
   SMALL_MTU("small-mtu", 2, 60),
-  HEAVY_LOSS("heavy-loss", 2, 60);
+  HEAVY_LOSS("heavy-loss", 2, 60),
+  /** Each sync of etcd's leader takes 400 ms. */
+  SLOW_LEADER("slow-leader", 10, 130);
 
   private final String label;
   private final int timeoutSeconds;

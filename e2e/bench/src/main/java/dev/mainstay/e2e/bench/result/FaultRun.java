@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param elapsedSeconds length of the whole run, including the repair
  * @param clients what real clients noticed; null if the run had none
  * @param drains null if no node was drained
+ * @param writes null unless the duration of writes is the result
  */
 @JsonPropertyOrder({
   "at",
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
   "attempts",
   "elapsedSeconds",
   "clients",
-  "drains"
+  "drains",
+  "writes"
 })
 public record FaultRun(
     String at,
@@ -56,7 +58,8 @@ public record FaultRun(
     int attempts,
     long elapsedSeconds,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Drains drains) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Drains drains,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteTimes writes) {
 
   /**
    * More than two intervals of the probe. If an attempt starts later, the machine was overloaded.
@@ -85,6 +88,7 @@ public record FaultRun(
         1,
         elapsed.toSeconds(),
         null,
+        null,
         null);
   }
 
@@ -112,6 +116,7 @@ public record FaultRun(
         1,
         elapsed.toSeconds(),
         null,
+        null,
         null);
   }
 
@@ -131,7 +136,14 @@ public record FaultRun(
         1,
         elapsed.toSeconds(),
         null,
-        drains);
+        drains,
+        null);
+  }
+
+  /** A run that has no outage as its result, but the duration of writes. */
+  public static FaultRun ofTimes(Instant struck, WriteTimes times, Duration elapsed) {
+    return new FaultRun(
+        struck.toString(), 0, 0, 0, 0, 0, null, 0, true, 1, elapsed.toSeconds(), null, null, times);
   }
 
   /** Returns whether the probe was late. The figures are then doubtful. */
@@ -182,11 +194,15 @@ public record FaultRun(
         count,
         elapsedSeconds,
         times,
-        drains);
+        drains,
+        writes);
   }
 
   /** Returns one line for the console. */
   public String text() {
+    if (writes != null) {
+      return "ms on new and on open connections, before and with the fault: " + writes.cells();
+    }
     return "outage %5d ms, the last failure after %5d ms, %4d of %5d failed, %d in flight%s, probe late by %3d ms%s, %d s"
             .formatted(
                 outageMs,

@@ -6,7 +6,10 @@ import dev.mainstay.e2e.clients.Gap;
 import dev.mainstay.e2e.lab.PartialFault;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the tables of nodes that half work. Pure. */
 public final class PartialFailuresSection {
@@ -37,6 +40,28 @@ public final class PartialFailuresSection {
     return runs.rows().isEmpty()
         ? table
         : table.measuredWith("bench-partial-failures", runs.machines());
+  }
+
+  public static Table slowLeader(FaultTable runs) {
+    FaultTable own = runs.only(Set.copyOf(RowKey.named(Scenario.SLOW_LEADER.label())));
+    Table table =
+        Table.of(
+            "slow-leader",
+            "run | new connections, before | after 60 s | open connections, before | after 60 s");
+    for (FaultTableRow row : own.rows()) {
+      String system =
+          row.key().orElseThrow().system().competitor() ? "kube-vip's manifest" : "Mainstay";
+      for (FaultRun run : row.samples()) {
+        table =
+            table.withRow(
+                Stream.concat(
+                        Stream.of(system), Objects.requireNonNull(run.writes()).cells().stream())
+                    .toArray());
+      }
+    }
+    return own.rows().isEmpty()
+        ? table
+        : table.measuredWith("bench-partial-failures", own.machines());
   }
 
   public static Table idle(IdleTable idle) {

@@ -49,6 +49,11 @@ public interface Installation {
   /** Makes the system trust a node again after the repair of a {@link PartialFault}. */
   default void endDemotions() {}
 
+  /**
+   * Turns on what the system has against a slow leader of etcd, and lets it forget earlier ones.
+   */
+  default void prepareSlowLeader() {}
+
   /** Address that clients use. */
   String address();
 

@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.system;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
+import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Failovers;
@@ -171,6 +172,28 @@ public final class MainstayInstallation implements Installation {
     new PartialFailures(mainstay()).endDemotions();
   }
 
+  /**
+   * Uses the EtcdTopology of the production sample. Without its field, the earlier moves are
+   * forgotten.
+   */
+  @Override
+  public void prepareSlowLeader() {
+    String production = Checkout.sample("production.yaml").split("---\n", -1)[1];
+    mainstay().set(DrainGuard.RIGHTS, "backup.enabled=true");
+    cluster.apply(production.replace("moveSlowLeader: true", "moveSlowLeader: false"));
+    mainstay()
+        .awaitEtcd(
+            "etcd is healthy and backed up",
+            LIMIT,
+            s ->
+                !s.has("repairs")
+                    && s.path("state").asText().equals("Healthy")
+                    && Conditions.find(s, "BackupCurrent").path("status").asText().equals("True")
+                    && !s.path("backup").has("runningOn"));
+    cluster.apply(production);
+    awaitWhole(LIMIT);
+  }
+
   @Override
   public Optional<String> secondAddress() {
     return cluster.families() == Families.DUAL_STACK
@@ -205,7 +228,8 @@ public final class MainstayInstallation implements Installation {
       case SWITCHOVER -> List.of(new Switchover(mainstay()));
       case ROLLOUT -> List.of(new RollOut(mainstay(), List.of(idleSeconds(600), idleSeconds(900))));
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
-      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS -> List.of();
+      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
+          List.of();
       case UPGRADE -> {
         NextImage.tag(mainstay());
         yield List.of(

@@ -131,7 +131,7 @@ public enum MeasuredSystem {
       case KEEPALIVED_KILL -> mainstay() || this == KUBEADM_DOCUMENT;
       case ROLLOUT, UPGRADE -> mainstay();
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> WITH_CLIENTS.contains(this);
-      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS ->
+      case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
           this == MAINSTAY_BALANCED || this == KUBE_VIP_DEFAULT;
     };
   }

@@ -77,6 +77,7 @@ class BenchmarksPageTest {
     tables.addAll(ThroughputSection.tables(ThroughputSectionTest.THROUGHPUT));
     tables.add(Ipv6Section.table(FaultTable.EMPTY));
     tables.add(PartialFailuresSection.table(FaultTable.EMPTY));
+    tables.add(PartialFailuresSection.slowLeader(FaultTable.EMPTY));
     tables.add(PartialFailuresSection.idle(IdleTable.EMPTY));
     tables.add(MaintenanceSection.table(FaultTable.EMPTY));
     tables.add(ServicesSection.table(List.of()));

@@ -23,7 +23,8 @@ class FaultRunTest {
   }
 
   private static FaultRun late(long millis) {
-    return new FaultRun(START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null, null);
+    return new FaultRun(
+        START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null, null, null);
   }
 
   @Test
@@ -46,7 +47,8 @@ class FaultRunTest {
     // Then
     assertThat(run)
         .isEqualTo(
-            new FaultRun(START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null, null));
+            new FaultRun(
+                START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null, null, null));
     assertThat(run.text())
         .isEqualTo(
             "outage   340 ms, the last failure after   380 ms,    3 of     6 failed,"

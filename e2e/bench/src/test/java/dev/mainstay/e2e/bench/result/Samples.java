@@ -44,6 +44,7 @@ public final class Samples {
         1,
         seconds,
         null,
+        null,
         null);
   }
 }

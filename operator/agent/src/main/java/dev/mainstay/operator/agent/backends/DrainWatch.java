@@ -6,14 +6,17 @@ import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Avoided;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Flaw;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * Marks the API servers of the node with the drain guard's permit and of nodes that lose packets.
- * With BGP, it also withdraws the routes of a drained node.
+ * Marks the API servers of the node with the drain guard's permit, of nodes that lose packets, and
+ * those that serve badly. With BGP, it also withdraws the routes of a drained node.
  */
 public final class DrainWatch {
   /** kube-vip withdraws its routes after two failed checks, which are two seconds apart. */
@@ -52,7 +55,14 @@ public final class DrainWatch {
     drained = leaving.drained();
     servers.mark(Mark.DRAINED, backend -> leaving.drained().contains(backend.name()));
     servers.mark(Mark.LOSSY, backend -> lossy.contains(backend.host()));
+    servers.mark(Mark.BAD_CERTIFICATE, having(Flaw.CERTIFICATE, leaving));
+    servers.mark(Mark.SLOW_DISK, having(Flaw.DISK, leaving));
     withdrawn = active.vips().stream().anyMatch(Vip::routed) && withdraw(active, leaving);
+  }
+
+  private Predicate<Backend> having(Flaw flaw, LeavingNodes leaving) {
+    int port = machine.slot().statusPort();
+    return backend -> leaving.avoided().contains(new Avoided(port, backend.name(), flaw));
   }
 
   /** Returns whether kube-vip has had the time to withdraw this node's routes. */

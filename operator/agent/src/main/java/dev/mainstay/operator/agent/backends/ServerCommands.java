@@ -1,6 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.backends.ServerEvidence.Health;
+import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
 import dev.mainstay.operator.agent.backends.Verdict.Cause;
 import dev.mainstay.operator.agent.node.Machine;
 import java.util.Map;
@@ -56,6 +57,7 @@ final class ServerCommands {
     /** Whether a load balancer has missed the last closing for a fault. */
     private boolean missed;
 
+    private boolean avoided;
     private boolean markedDown;
     private long markUpUntil = ServerEvidence.NEVER;
     private volatile long closedAt = ServerEvidence.NEVER;
@@ -86,7 +88,7 @@ final class ServerCommands {
             followFault(verdict, evidence, policy.now());
           }
           if (repeat) {
-            letIn();
+            policy.flaw(evidence).ifPresentOrElse(this::avoid, this::letIn);
           }
         }
       }
@@ -103,11 +105,27 @@ final class ServerCommands {
       emptied = taken && empty;
     }
 
+    private void avoid(Mark flaw) {
+      enabled = false;
+      emptied = false;
+      if (loadBalancers.drain(backend) && !avoided) {
+        avoided = true;
+        machine.log(
+            "the API server of %s gets no new connections: %s"
+                .formatted(
+                    backend.name(),
+                    flaw == Mark.SLOW_DISK
+                        ? "its etcd member has a slow disk"
+                        : "clients would refuse its certificate"));
+      }
+    }
+
     private void letIn() {
-      if (emptied) {
+      if (emptied || avoided) {
         machine.log("the API server of %s is no longer kept out".formatted(backend.name()));
       }
       emptied = false;
+      avoided = false;
       enabled = enabled || loadBalancers.enable(backend);
     }
 

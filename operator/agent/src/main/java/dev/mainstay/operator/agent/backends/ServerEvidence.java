@@ -38,6 +38,10 @@ record ServerEvidence(
     DRAINED,
     /** A majority of the agents finds that its node loses packets. */
     LOSSY,
+    /** Clients would refuse its certificate, and accept those of a majority. */
+    BAD_CERTIFICATE,
+    /** The etcd member on its node is a follower, and the only one with a slow disk. */
+    SLOW_DISK,
     /** The etcd member on its node refuses connections. */
     MEMBER_REFUSES
   }
@@ -54,6 +58,6 @@ record ServerEvidence(
   /** Whether new connections can go there. */
   boolean works(long now) {
     boolean up = health == Health.UP || (health == Health.UNKNOWN && check.isGood(now));
-    return up && !is(Mark.FOREIGN) && !node.isSilent(now);
+    return up && !is(Mark.FOREIGN) && !is(Mark.BAD_CERTIFICATE) && !node.isSilent(now);
   }
 }

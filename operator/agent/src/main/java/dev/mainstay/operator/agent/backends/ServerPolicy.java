@@ -61,6 +61,24 @@ record ServerPolicy(List<ServerEvidence> servers, long now) {
   }
 
   /**
+   * Why the server gets no new connections even while it passes its checks. This holds beside any
+   * verdict, and closes nothing. A slow server is still better than all clients on a single one.
+   */
+  Optional<Mark> flaw(ServerEvidence server) {
+    if (server.is(Mark.BAD_CERTIFICATE) && servers.stream().anyMatch(other -> other.works(now))) {
+      return Optional.of(Mark.BAD_CERTIFICATE);
+    }
+    return Optional.of(Mark.SLOW_DISK)
+        .filter(server::is)
+        .filter(
+            slow ->
+                servers.stream()
+                        .filter(other -> other.works(now) && !other.isUnwanted() && !other.is(slow))
+                        .count()
+                    >= 2);
+  }
+
+  /**
    * The servers whose answer a decision is waiting for. A check costs a TLS handshake, so there are
    * none while all is well.
    *

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,8 @@ class HarmlessEventsTest {
           "no anonymous access:12345",
           "drained:1",
           "drained:2",
+          "bad certificate:2",
+          "slow disk:1",
           "slow:2");
 
   private static final List<Event> EVENTS =
@@ -48,6 +51,7 @@ class HarmlessEventsTest {
           new Event("slow:1345", 20_000, true),
           new Event("very slow:13", 20_000, true),
           new Event("no etcd:12345", 20_000, true),
+          new Event("bad certificate:1345,slow disk:2", 3000, true),
           new Event("agent restart:1", 1000, true));
 
   private RunFolder files;
@@ -96,6 +100,42 @@ class HarmlessEventsTest {
     }
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # FAULTS                               | USED           | CLOSED
+          bad certificate:2                      | cp-1 cp-3      | ''
+          slow disk:2                            | cp-1 cp-3      | ''
+          slow disk of another endpoint:2        | cp-1 cp-2 cp-3 | ''
+          bad certificate:123                    | cp-1 cp-2 cp-3 | ''
+          slow disk:123                          | cp-1 cp-2 cp-3 | ''
+          bad certificate:2,slow disk:3          | cp-1 cp-3      | ''
+          slow disk:2,dead:3                     | cp-1 cp-2      | cp-3
+          slow disk:2,drained:3                  | cp-1 cp-2      | cp-3
+          slow disk:2,drained:2                  | cp-1 cp-3      | cp-2
+          bad certificate:2,drained:2            | cp-1 cp-3      | cp-2
+          bad certificate:2,dead:3               | cp-1           | cp-3
+          bad certificate:2,no etcd:13           | cp-2           | ''
+          bad certificate:2,drained:1,dead:3     | cp-1           | cp-3
+          """)
+  void exclusionsDoNotAddUpAndEndWithTheirCause(String faults, String used, String closed) {
+    try (var holder = new SimulatedHolder(files, 3)) {
+      holder.threads.sleep(2000);
+      holder.set(faults, true);
+      holder.threads.sleep(20_000);
+
+      assertThat(String.join(" ", holder.used())).isEqualTo(used);
+      assertThat(String.join(" ", new TreeSet<>(holder.closed))).isEqualTo(closed);
+
+      holder.set(faults, false);
+      holder.threads.sleep(SETTLE_MILLIS);
+
+      assertThat(holder.used()).hasSize(3);
+    }
+  }
+
   /** The control: the simulation does close connections. */
   @ParameterizedTest(name = "{1} with {0}")
   @CsvSource({
@@ -104,6 +144,9 @@ class HarmlessEventsTest {
     "no anonymous access:123, dead:2, 2000",
     "drained:3, dead:2, 2000",
     "slow:3, dead:2, 2000",
+    "slow disk:3, dead:2, 2000",
+    "slow disk:2, dead:2, 2000",
+    "bad certificate:2, no etcd:2, 13000",
     "dead:3, dead:2, 6000",
     "nothing:1, no etcd:2, 13000",
     "older HAProxy:1, no etcd:2, 13000"

@@ -8,6 +8,8 @@ import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Avoided;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Flaw;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -133,9 +135,25 @@ final class SimulatedHolder implements LoadBalancers, AutoCloseable {
                   .filter(backend -> has("drained", backend))
                   .map(Backend::name)
                   .collect(Collectors.toSet());
-          drains.step(new LeavingNodes(permit, Set.of(), Set.of()), Set.of());
+          drains.step(new LeavingNodes(permit, Set.of(), Set.of(), avoided()), Set.of());
           servers.enforce();
         });
+  }
+
+  private Set<Avoided> avoided() {
+    Set<Avoided> avoided = new HashSet<>();
+    for (Backend backend : backends) {
+      if (has("bad certificate", backend)) {
+        avoided.add(new Avoided(9444, backend.name(), Flaw.CERTIFICATE));
+      }
+      if (has("slow disk", backend)) {
+        avoided.add(new Avoided(9444, backend.name(), Flaw.DISK));
+      }
+      if (has("slow disk of another endpoint", backend)) {
+        avoided.add(new Avoided(9454, backend.name(), Flaw.DISK));
+      }
+    }
+    return avoided;
   }
 
   private Result handshake(InetSocketAddress to) {

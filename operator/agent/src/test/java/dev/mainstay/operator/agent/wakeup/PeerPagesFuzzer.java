@@ -9,6 +9,8 @@ import dev.mainstay.operator.protocol.pool.Impairment;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Avoided;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Flaw;
 import dev.mainstay.operator.testing.Seeds;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +33,12 @@ public final class PeerPagesFuzzer {
       Seeds.add(
           ClientList.format(List.of(new ClientList(address, true, clients))),
           new PeerReport("0123456789", Map.of(address, candidate)).text(),
-          new LeavingNodes(Set.of("cp-1"), Set.of(address), Set.of("cp-2")).page(),
+          new LeavingNodes(
+                  Set.of("cp-1"),
+                  Set.of(address),
+                  Set.of("cp-2"),
+                  Set.of(new Avoided(9444, "cp-3", Flaw.DISK)))
+              .page(),
           new ExcludedNodes(Set.of("cp-1", "cp-2")).page());
     }
   }

@@ -211,17 +211,8 @@ public final class BackgroundLookups {
               expiries.put(node, seen.certificate().getNotAfter().toInstant());
             });
     Map<String, Set<IpAddress>> resolved = new TreeMap<>();
-    for (String name : question.names()) {
-      try {
-        resolved.put(
-            name,
-            Arrays.stream(InetAddress.getAllByName(name))
-                .map(found -> IpAddress.of(found.getAddress()))
-                .collect(Collectors.toUnmodifiableSet()));
-      } catch (UnknownHostException e) {
-        // the name is left out of the result
-      }
-    }
+    question.names().forEach(name -> resolved.put(name, resolve(name)));
+    resolved.values().removeIf(Set::isEmpty);
     return new Findings(
         served,
         expiries,
@@ -231,5 +222,16 @@ public final class BackgroundLookups {
         certificates.dates(question.apiServers().keySet()),
         ComponentHealth.NONE,
         Optional.empty());
+  }
+
+  /** Empty if the name does not resolve. */
+  static Set<IpAddress> resolve(String name) {
+    try {
+      return Arrays.stream(InetAddress.getAllByName(name))
+          .map(found -> IpAddress.of(found.getAddress()))
+          .collect(Collectors.toUnmodifiableSet());
+    } catch (UnknownHostException e) {
+      return Set.of();
+    }
   }
 }

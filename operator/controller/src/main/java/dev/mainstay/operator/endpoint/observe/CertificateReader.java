@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -34,6 +33,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class CertificateReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int IP_ADDRESS = 7; // GeneralName's tag in RFC 5280
+  private static final int DNS_NAME = 2;
 
   private CertificateReader() {}
 
@@ -52,8 +52,27 @@ final class CertificateReader {
    * A server's certificate.
    *
    * @param addresses IP addresses among the subject alternative names, as the JDK writes them
+   * @param names DNS names among them, in lower case
+   * @param chain the certificate, and the intermediate ones that came with it
    */
-  record Seen(Set<IpAddress> addresses, X509Certificate certificate) {}
+  record Seen(Set<IpAddress> addresses, Set<String> names, List<X509Certificate> chain) {
+    X509Certificate certificate() {
+      return chain.getFirst();
+    }
+
+    boolean isSignedBy(List<X509Certificate> authorities) {
+      return chain.stream().anyMatch(one -> authorities.stream().anyMatch(ca -> signs(ca, one)));
+    }
+
+    private static boolean signs(X509Certificate authority, X509Certificate issued) {
+      try {
+        issued.verify(authority.getPublicKey());
+        return true;
+      } catch (GeneralSecurityException e) {
+        return false;
+      }
+    }
+  }
 
   /** Asks all servers at the same time. The result has those that answered, by node. */
   static Map<String, Seen> read(Map<String, IpAddress> servers, int port) {
@@ -82,23 +101,29 @@ final class CertificateReader {
       try (SSLSocket socket =
           (SSLSocket) tls.getSocketFactory().createSocket(plain, address.toString(), port, true)) {
         socket.startHandshake();
-        Certificate shown = socket.getSession().getPeerCertificates()[0];
+        List<X509Certificate> chain =
+            Stream.of(socket.getSession().getPeerCertificates())
+                .map(X509Certificate.class::cast)
+                .toList();
         Handshake.leave(socket);
-        return shown instanceof X509Certificate leaf
-            ? Optional.of(new Seen(addresses(leaf), leaf))
-            : Optional.empty();
+        return Optional.of(
+            new Seen(
+                Set.copyOf(IpAddress.parseAll(names(chain.getFirst(), IP_ADDRESS))),
+                Set.copyOf(names(chain.getFirst(), DNS_NAME)),
+                chain));
       }
     } catch (IOException | CertificateParsingException e) {
       return Optional.empty(); // without a certificate the server's names are unknown
     }
   }
 
-  private static Set<IpAddress> addresses(X509Certificate leaf) throws CertificateParsingException {
+  private static List<String> names(X509Certificate leaf, int tag)
+      throws CertificateParsingException {
     return Stream.ofNullable(leaf.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
-        .filter(name -> name.getFirst().equals(IP_ADDRESS))
-        .flatMap(name -> IpAddress.parse(String.valueOf(name.get(1))).stream())
-        .collect(Collectors.toUnmodifiableSet());
+        .filter(name -> name.getFirst().equals(tag))
+        .map(name -> String.valueOf(name.get(1)).toLowerCase(Locale.ROOT))
+        .toList();
   }
 
   private static final class Onlooker extends X509ExtendedTrustManager {

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +37,10 @@ public final class CertificateWatch {
   private List<CertificateDate> inFiles = List.of();
   private @Nullable Long filesReadAt;
   private volatile int port;
+  private volatile boolean renewalExpected;
+  private long reads;
 
-  private record Sight(long at, boolean answered, @Nullable X509Certificate shown) {}
+  private record Sight(long at, boolean answered, @Nullable Seen shown) {}
 
   /**
    * Reads nothing yet.
@@ -60,7 +61,7 @@ public final class CertificateWatch {
     Map<String, IpAddress> due = new HashMap<>(apiServers);
     synchronized (this) {
       boolean expired = dates(apiServers.keySet()).dates().stream().anyMatch(d -> d.expired(now));
-      Duration interval = expired ? WAITED_FOR : AT_REST;
+      Duration interval = expired || renewalExpected ? WAITED_FOR : AT_REST;
       // The leader reads a new node before the status lists it, so a recent one stays.
       byNode
           .entrySet()
@@ -94,7 +95,7 @@ public final class CertificateWatch {
     for (String node : new TreeSet<>(nodes)) {
       Sight sight = byNode.get(node);
       if (sight != null && sight.shown() != null) {
-        dates.add(CertificateDate.of(Kind.API_SERVER, node, sight.shown()));
+        dates.add(CertificateDate.of(Kind.API_SERVER, node, sight.shown().certificate()));
       }
       if (sight != null && !sight.answered()) {
         silent.add(node);
@@ -102,6 +103,28 @@ public final class CertificateWatch {
     }
     dates.addAll(inFiles);
     return new CertificateDates(dates, silent);
+  }
+
+  /** By node, also for servers that are silent now. */
+  synchronized Map<String, Seen> lastShown() {
+    Map<String, Seen> shown = new HashMap<>();
+    byNode.forEach(
+        (node, sight) -> {
+          if (sight.shown() != null) {
+            shown.put(node, sight.shown());
+          }
+        });
+    return shown;
+  }
+
+  /** How often certificates were read. */
+  synchronized long reads() {
+    return reads;
+  }
+
+  /** While this is true, the certificates are read more often. */
+  void expectRenewal(boolean expected) {
+    renewalExpected = expected;
   }
 
   private synchronized void remember(Collection<String> asked, Map<String, Seen> answers) {
@@ -113,11 +136,11 @@ public final class CertificateWatch {
           node,
           answer == null
               ? new Sight(now, false, before == null ? null : before.shown())
-              : new Sight(now, true, answer.certificate()));
+              : new Sight(now, true, answer));
     }
-    inFiles =
-        files.apply(byNode.values().stream().flatMap(s -> Stream.ofNullable(s.shown())).toList());
+    inFiles = files.apply(lastShown().values().stream().map(Seen::certificate).toList());
     filesReadAt = now;
+    reads++;
   }
 
   private boolean within(Duration interval, @Nullable Long since) {

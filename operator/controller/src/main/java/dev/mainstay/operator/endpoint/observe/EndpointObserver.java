@@ -118,6 +118,12 @@ public final class EndpointObserver implements AutoCloseable {
     return seen == null ? EndpointView.NOTHING : seen.view();
   }
 
+  /** Takes the result of {@link ServedCertificate#refused}. Returns whether that is news. */
+  public synchronized boolean refuseCertificates(String endpoint, Map<String, String> flaws) {
+    WatchedEndpoint seen = watched.get(endpoint);
+    return seen != null && seen.refuseCertificates(flaws);
+  }
+
   /** Asks the agent of a node that is not watched, once. Empty if it gives no report. */
   public Optional<NodeReport> ask(IpAddress address, int statusPort) {
     return fetcher.report(address, statusPort).map(NodeReport.Answer::report);

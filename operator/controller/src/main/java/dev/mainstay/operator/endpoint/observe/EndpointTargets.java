@@ -15,6 +15,7 @@ import java.util.Map;
  * @param candidates by virtual IP, nodes that may hold it, the highest priority first; empty if an
  *     older version saved the targets
  * @param clientPort port that clients use on the virtual IPs; 0 if it is not known
+ * @param detectsPartialFailures whether API servers that serve badly are avoided
  */
 public record EndpointTargets(
     String endpoint,
@@ -23,7 +24,8 @@ public record EndpointTargets(
     int statusPort,
     Map<String, IpAddress> nodes,
     Map<IpAddress, List<String>> candidates,
-    int clientPort) {
+    int clientPort,
+    boolean detectsPartialFailures) {
   public EndpointTargets {
     addresses = List.copyOf(addresses);
     nodes = Map.copyOf(nodes);

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,17 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param nodes by node name
  * @param transitions newest last, at most {@link EndpointObserver#KEPT}
  * @param clientPorts by virtual IP that answers
+ * @param refusedCertificates see {@link ServedCertificate#refused}. In the reports of {@code nodes}
+ *     these API servers are down, so that nothing counts on them
  */
 public record EndpointView(
     Map<IpAddress, AddressView> addresses,
     Map<String, NodeSight> nodes,
     List<Transition> transitions,
-    Map<IpAddress, PortCheck> clientPorts) {
+    Map<IpAddress, PortCheck> clientPorts,
+    Map<String, String> refusedCertificates) {
   public static final EndpointView NOTHING = new EndpointView(Map.of(), Map.of(), List.of());
 
   public EndpointView {
     addresses = Map.copyOf(addresses);
-    nodes = Map.copyOf(nodes);
+    refusedCertificates = Map.copyOf(refusedCertificates);
+    Set<String> refused = refusedCertificates.keySet();
+    nodes =
+        nodes.entrySet().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey, node -> node.getValue().withBackendsDown(refused)));
     transitions = List.copyOf(transitions);
     clientPorts = Map.copyOf(clientPorts);
   }
@@ -37,7 +48,7 @@ public record EndpointView(
       Map<IpAddress, AddressView> addresses,
       Map<String, NodeSight> nodes,
       List<Transition> transitions) {
-    this(addresses, nodes, transitions, Map.of());
+    this(addresses, nodes, transitions, Map.of(), Map.of());
   }
 
   /** By node, the API server's URL in its kubelet.conf; including agents that do not report now. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,12 @@ public record NodeSight(
     return agent.stopped(at)
         ? new NodeSight(node, now, agent.since(), agent.answers())
         : new NodeSight(node, now, at, 0);
+  }
+
+  NodeSight withBackendsDown(Set<String> nodes) {
+    return report == null || nodes.isEmpty()
+        ? this
+        : new NodeSight(node, report.withBackendsDown(nodes), seen, failures);
   }
 
   NodeSight failed() {

@@ -35,6 +35,8 @@ final class WatchedEndpoint {
   /** By virtual IP. Each question needs one, so they are kept until something changes. */
   private volatile Map<IpAddress, Viewpoint> viewpoints = Map.of();
 
+  private Map<String, String> refusedCertificates = Map.of();
+
   /** {@code clientPort}: 0 for the probe of the answer port itself. */
   private record Target(IpAddress address, int answerPort, int clientPort) {}
 
@@ -155,6 +157,13 @@ final class WatchedEndpoint {
     onChange.run();
   }
 
+  /** Returns whether that is news. */
+  synchronized boolean refuseCertificates(Map<String, String> flaws) {
+    boolean news = !flaws.equals(refusedCertificates);
+    refusedCertificates = flaws;
+    return news;
+  }
+
   synchronized EndpointView view() {
     Map<IpAddress, EndpointView.AddressView> addresses = new HashMap<>();
     probers.forEach((key, p) -> addresses.put(key.address(), p.view()));
@@ -163,7 +172,8 @@ final class WatchedEndpoint {
     Map<String, NodeSight> nodes = new HashMap<>();
     pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
     synchronized (transitions) {
-      return new EndpointView(addresses, nodes, List.copyOf(transitions), ports);
+      return new EndpointView(
+          addresses, nodes, List.copyOf(transitions), ports, refusedCertificates);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.observe.ServedCertificate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
@@ -11,10 +12,13 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,9 +27,17 @@ final class BackendHealth {
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
 
+  /** An API server answers 403 until it has read its RBAC rules. */
+  private static final Duration STARTING = Duration.ofSeconds(15);
+
   private BackendHealth() {}
 
-  static Line of(Snapshot snapshot, EndpointPlan plan) {
+  static boolean anyForbids(Snapshot snapshot) {
+    return !answering(FORBIDDEN, loadBalancers(snapshot.reports().values())).isEmpty();
+  }
+
+  /** {@code forbidden}: for how long {@link #anyForbids} has been true. */
+  static Line of(Snapshot snapshot, EndpointPlan plan, Duration forbidden) {
     Map<String, NodeReport> reports = snapshot.reports();
     if (reports.isEmpty()) {
       return Line.unknown(Line.NO_REPORTS);
@@ -47,6 +59,19 @@ final class BackendHealth {
     int up = snapshot.backendsUp();
     Layout layout = snapshot.cluster().layout();
     String path = plan.spec().healthCheck().path();
+    Map<String, String> refused = new TreeMap<>(snapshot.view().refusedCertificates());
+    if (!refused.isEmpty() && up > 0) {
+      Set<String> others = new HashSet<>(snapshot.backendsDown());
+      others.removeAll(refused.keySet());
+      return new Line(
+          Truth.FALSE,
+          EndpointReason.CERTIFICATE_REFUSED,
+          refused.entrySet().stream()
+                  .map(flaw -> ServedCertificate.message(flaw.getKey(), flaw.getValue()))
+                  .collect(Collectors.joining(" "))
+              + " %d of %d API servers are usable%s."
+                  .formatted(up, snapshot.backends(), away(plan, others)));
+    }
     if (up == snapshot.backends()) {
       Set<String> holders = snapshot.holders().nodes();
       return reports.entrySet().stream()
@@ -56,7 +81,9 @@ final class BackendHealth {
           .orElseGet(() -> allAnswer(reports.values(), path, layout));
     }
     List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
-    if (!forbidding.isEmpty() && forbidding.containsAll(snapshot.backendsDown())) {
+    if (forbidden.compareTo(STARTING) >= 0
+        && !forbidding.isEmpty()
+        && forbidding.containsAll(snapshot.backendsDown())) {
       return forbidden(forbidding, path);
     }
     // Only a load balancer of an earlier version takes a server that answers 401 for down.
@@ -148,8 +175,7 @@ final class BackendHealth {
         Truth.FALSE,
         EndpointReason.HEALTH_CHECK_FORBIDDEN,
         ("The API servers of %s answer 403 to the health check GET %s, so they receive"
-                + " traffic only while no other is ready. This is normal for a moment while a"
-                + " server starts. If this persists, allow the path by RBAC for the groups"
+                + " traffic only while no other is ready. Allow the path by RBAC for the groups"
                 + " system:unauthenticated and system:authenticated, or set"
                 + " spec.healthCheck.path to one that the ClusterRole system:public-info-viewer"
                 + " allows them.")

@@ -70,13 +70,14 @@ final class Conditions {
   private Conditions() {}
 
   /**
-   * Durations of problems that also occur during an ordinary move. Zero if the problem does not
-   * exist.
+   * Durations of problems that also occur during an ordinary move or restart. Zero if the problem
+   * does not exist.
    *
    * @param holder time for which it has been uncertain that one node holds each address
    * @param oneSided time for which an address has answered only on its own holder
+   * @param forbidden time for which an API server has answered its health check with 403
    */
-  record Doubts(Duration holder, Duration oneSided) {}
+  record Doubts(Duration holder, Duration oneSided, Duration forbidden) {}
 
   static void put(ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts) {
     EndpointPlan plan = outcome.plan();
@@ -106,7 +107,7 @@ final class Conditions {
     put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, snapshot.reports()));
     Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
-    put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan));
+    put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan, doubts.forbidden()));
     put(set, COMPONENTS_HEALTHY, snapshot.findings().components().line());
     Line applied = configurationApplied(snapshot, outcome);
     put(set, CONFIGURATION_APPLIED, applied);

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
+import dev.mainstay.operator.endpoint.observe.ServedCertificate;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Address;
 import dev.mainstay.operator.endpoint.report.EndpointReport.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -78,6 +79,9 @@ public final class EndpointPage {
     for (Node node : all) {
       if (node.partialFailure() != null) {
         remarks.add(PartialFailures.message(node.name(), node.partialFailure()));
+      }
+      if (node.refusedCertificate() != null) {
+        remarks.add(ServedCertificate.message(node.name(), node.refusedCertificate()));
       }
     }
     String nodes = address.onNodes().stream().sorted().collect(Collectors.joining(" and "));

@@ -59,6 +59,8 @@ public record EndpointReport(
    * @param report its report; null if the node is silent
    * @param seen when its last report came; null if none ever did
    * @param partialFailure the evidence; null if it has none
+   * @param refusedCertificate why clients would refuse that of its API server; null if they would
+   *     not
    * @param held virtual IPs on which clients reach it
    */
   public record Node(
@@ -66,6 +68,7 @@ public record EndpointReport(
       @Nullable NodeReport report,
       @Nullable Instant seen,
       @Nullable String partialFailure,
+      @Nullable String refusedCertificate,
       List<IpAddress> held) {}
 
   /** Pure. {@code history}: the moves in the resource, when it was last read. */
@@ -102,6 +105,7 @@ public record EndpointReport(
                             s.fresh(now).orElse(null),
                             s.seen(),
                             broken.get(s.node()),
+                            view.refusedCertificates().get(s.node()),
                             held(view, s, now)))
                 .toList(),
         Move.timeline(history, view.transitions(), routed));

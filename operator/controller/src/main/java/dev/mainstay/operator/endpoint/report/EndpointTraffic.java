@@ -4,15 +4,19 @@ import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
+import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Avoided;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Flaw;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.NodeTraffic;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,8 +84,10 @@ public final class EndpointTraffic implements NodeTraffic {
    * would bring the drained API server back.
    *
    * @param refusing nodes whose etcd member refuses connections
+   * @param slow nodes whose etcd member is a follower with a slow disk
    */
-  public Optional<String> page(Set<String> refusing) {
+  public Optional<String> page(
+      List<EndpointTargets> endpoints, Set<String> refusing, Set<String> slow) {
     if (!guardKnown) {
       return Optional.empty();
     }
@@ -93,7 +99,24 @@ public final class EndpointTraffic implements NodeTraffic {
                 .flatMap(name -> announcedElsewhere(observer.view(name), drain, clock.instant()))
                 .collect(Collectors.toSet());
     Set<String> drained = drain.permit().map(Set::of).orElse(Set.of());
-    return Optional.of(new LeavingNodes(drained, announced, refusing).page());
+    return Optional.of(
+        new LeavingNodes(drained, announced, refusing, avoided(endpoints, slow)).page());
+  }
+
+  private Set<Avoided> avoided(List<EndpointTargets> endpoints, Set<String> slow) {
+    Set<Avoided> avoided = new HashSet<>();
+    for (EndpointTargets endpoint : endpoints) {
+      if (endpoint.detectsPartialFailures()) {
+        int port = endpoint.statusPort();
+        slow.forEach(node -> avoided.add(new Avoided(port, node, Flaw.DISK)));
+        observer
+            .view(endpoint.endpoint())
+            .refusedCertificates()
+            .keySet()
+            .forEach(node -> avoided.add(new Avoided(port, node, Flaw.CERTIFICATE)));
+      }
+    }
+    return avoided;
   }
 
   static Stream<IpAddress> announcedElsewhere(EndpointView view, Drain drain, Instant now) {

@@ -58,6 +58,9 @@ public final class Reporter {
     /** Runs while a virtual IP answers on its own holder only. */
     private final Timer oneSided;
 
+    /** Runs while an API server forbids the health check. */
+    private final Timer forbidden;
+
     /** Last status whose changes were reported as Events; null before the first one. */
     private @Nullable ControlPlaneEndpointStatus reported;
 
@@ -68,6 +71,7 @@ public final class Reporter {
       this.plannedMoves = plannedMoves;
       this.holderInDoubt = holderInDoubt;
       this.oneSided = new Timer(nanos);
+      this.forbidden = new Timer(nanos);
     }
   }
 
@@ -109,7 +113,8 @@ public final class Reporter {
             outcome,
             new Doubts(
                 memory.holderInDoubt.time(doubt),
-                memory.oneSided.time(!snapshot.holders().oneSided().isEmpty())),
+                memory.oneSided.time(!snapshot.holders().oneSided().isEmpty()),
+                memory.forbidden.time(BackendHealth.anyForbids(snapshot))),
             failovers(snapshot, memory, outcome, moves),
             certNotAfter.writable(snapshot.now()),
             partialFailure.writable(snapshot.now()));

@@ -22,6 +22,11 @@ public record Histogram(SortedMap<Double, Long> counts) {
     return counts.containsKey(Double.POSITIVE_INFINITY);
   }
 
+  /** How many values were counted. */
+  public long total() {
+    return counts.getOrDefault(Double.POSITIVE_INFINITY, 0L);
+  }
+
   /**
    * The values that were counted after {@code earlier}. If the counters were reset in between,
    * these are all values.
@@ -43,7 +48,7 @@ public record Histogram(SortedMap<Double, Long> counts) {
    *     histogram_quantile</a>
    */
   public OptionalDouble quantile(double q) {
-    long total = counts.getOrDefault(Double.POSITIVE_INFINITY, 0L);
+    long total = total();
     if (total <= 0) {
       return OptionalDouble.empty();
     }

@@ -13,16 +13,28 @@ import java.util.Set;
  *     and 0 if the page does not tell it
  * @param activePeers ids of the members that it is connected with. etcd notices only after minutes
  *     that the packets of a connection are dropped
+ * @param defragmenting whether it is being defragmented
  */
 public record MemberMetrics(
     long memberId,
     Map<Latency, Histogram> histograms,
     long quota,
     Set<Long> activePeers,
-    Traffic traffic) {
+    Traffic traffic,
+    boolean defragmenting) {
   public MemberMetrics {
     histograms = Map.copyOf(histograms);
     activePeers = Set.copyOf(activePeers);
+  }
+
+  /** Of a member that is not being defragmented. */
+  public MemberMetrics(
+      long memberId,
+      Map<Latency, Histogram> histograms,
+      long quota,
+      Set<Long> activePeers,
+      Traffic traffic) {
+    this(memberId, histograms, quota, activePeers, traffic, false);
   }
 
   /**

@@ -57,6 +57,7 @@ final class MetricsParser {
       Pattern.compile(
           "etcd_network_peer_received_bytes_total\\{From=\"([0-9a-f]{1,16})\"\\} (%s)"
               .formatted(NUMBER));
+  private static final Pattern DEFRAGMENTING = Pattern.compile("etcd_disk_defrag_inflight 1");
   private static final Map<String, Kind> KINDS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::metric, Function.identity()));
 
@@ -70,6 +71,7 @@ final class MetricsParser {
   private final Map<Long, Long> sent = new HashMap<>();
   private final Map<Long, Long> received = new HashMap<>();
   private long heartbeats;
+  private boolean defragmenting;
   private final Consumer<String> kept;
 
   MetricsParser() {
@@ -115,7 +117,12 @@ final class MetricsParser {
       throw new IOException("the metrics are not those of an etcd member");
     }
     return new MemberMetrics(
-        memberId, complete, quota, activePeers, new Traffic(sent, received, heartbeats));
+        memberId,
+        complete,
+        quota,
+        activePeers,
+        new Traffic(sent, received, heartbeats),
+        defragmenting);
   }
 
   /** Returns whether the line was needed. Most lines are not, and get no further than a prefix. */
@@ -132,7 +139,8 @@ final class MetricsParser {
               && read(RECEIVED, text, m -> received.put(id(m.group(1)), number(m.group(2)))))
           || bucket(text);
     }
-    return text.startsWith("etcd_disk_") && bucket(text);
+    return text.startsWith("etcd_disk_")
+        && (bucket(text) || read(DEFRAGMENTING, text, _ -> defragmenting = true));
   }
 
   private static boolean read(Pattern pattern, String text, Consumer<Matcher> take) {

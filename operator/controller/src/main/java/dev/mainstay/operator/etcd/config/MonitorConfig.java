@@ -45,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  * @param cordoned names of the selected nodes that take no new pods, ascending
  * @param backup as the leader has last written it; null without backups
  * @param guard as the leader has last written it; null without the drain guard
- * @param repairs as they were last written; null unless the mode is Repair
+ * @param repairs as they were last written; null unless any repair is asked for
  * @param replicas addresses of the control-plane nodes, where the operator runs, by name; empty
- *     unless the mode is Repair
+ *     without {@code repairs}
+ * @param onlyMoves whether no other repair is asked for than the move of a slow leader
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitorConfig(
@@ -60,7 +61,8 @@ public record MonitorConfig(
     @Nullable BackupStatus backup,
     @Nullable GuardStatus guard,
     @Nullable RepairStatus repairs,
-    Map<String, String> replicas) {
+    Map<String, String> replicas,
+    boolean onlyMoves) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -93,11 +95,12 @@ public record MonitorConfig(
         spec.guardsDrains() || Unreadable.has(topology, "spec.disruption")
             ? DrainReport.stored(topology)
             : null;
-    RepairStatus repairs = spec.wantsRepairs() && !unreadable ? repairStatus(topology) : null;
+    RepairStatus repairs = spec.wantsAnyRepair() && !unreadable ? repairStatus(topology) : null;
     var moves =
         Stream.concat(
             Stream.ofNullable(guard).flatMap(g -> g.leaderMoves().stream()),
             Stream.ofNullable(repairs).flatMap(r -> r.leaderMoves().stream()));
+    BackupStatus backup = topology.getStatus() == null ? null : topology.getStatus().backup();
     var targets =
         new EtcdTargets(
             topology.getMetadata().getName(),
@@ -118,7 +121,8 @@ public record MonitorConfig(
             facts(sorted.stream().filter(selector.negate())),
             Layout.OTHER,
             Objects.requireNonNullElse(spec.probe().electionTimeoutSeconds(), 0),
-            moves.toList());
+            moves.toList(),
+            backup != null && backup.runningOn() != null);
     return new MonitorConfig(
         targets,
         external == null ? "" : external.secretRef().name(),
@@ -126,12 +130,18 @@ public record MonitorConfig(
         spec.actions().mode() != ActionMode.Observe,
         spec.paused() || unreadable,
         selected.stream().filter(Node::cordoned).map(Node::name).toList(),
-        topology.getStatus() == null ? null : topology.getStatus().backup(),
+        backup,
         guard,
         repairs,
         repairs == null
             ? Map.of()
-            : addresses(nodes.stream().filter(selector.or(node -> node.matches(Map.of())))));
+            : addresses(nodes.stream().filter(selector.or(node -> node.matches(Map.of())))),
+        repairs != null && !spec.wantsRepairs());
+  }
+
+  /** Whether the mode is Repair. */
+  public boolean repairsAll() {
+    return repairs != null && !onlyMoves;
   }
 
   private static Map<String, String> addresses(Stream<Node> nodes) {

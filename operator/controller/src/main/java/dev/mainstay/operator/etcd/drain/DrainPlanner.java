@@ -235,7 +235,7 @@ public final class DrainPlanner {
     }
   }
 
-  /** Prefers a member that will not have to hand over again soon. */
+  /** Prefers a member that is not slow, and will not have to hand over again soon. */
   private Optional<Finding> successor(String leaving) {
     Set<String> gone = DrainFacts.gone(facts.before(), facts.nodes());
     List<String> queue = oldestDrainFirst().reversed().stream().map(GuardedNode::name).toList();
@@ -243,7 +243,8 @@ public final class DrainPlanner {
         .filter(f -> Successors.forDrain(f, safety.view()))
         .filter(f -> !f.title().equals(leaving) && !gone.contains(f.title()))
         .min(
-            Comparator.comparingInt((Finding f) -> queue.indexOf(f.title()))
+            Comparator.comparing((Finding f) -> safety.view().disks().isSlow(f.member().id()))
+                .thenComparingInt(f -> queue.indexOf(f.title()))
                 .thenComparing(f -> safety.view().cordons().nodes().contains(f.title()))
                 .thenComparing(Finding::title));
   }

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.monitor;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.MemberStatus.Role;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.backup.BackupMetrics;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
@@ -12,10 +13,12 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Alarm;
+import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.repair.Recommender;
 import dev.mainstay.operator.etcd.repair.RepairMemory;
+import dev.mainstay.operator.etcd.repair.SlowMember;
 import dev.mainstay.operator.etcd.repair.io.CureCalls;
 import dev.mainstay.operator.etcd.repair.io.CureRunner;
 import dev.mainstay.operator.etcd.repair.io.RepairClient.Rounds;
@@ -104,6 +107,17 @@ final class EtcdMonitor {
     return prober.latest();
   }
 
+  /**
+   * The node of a slow follower of a stacked etcd. While the leader is slow, all API servers are.
+   */
+  Optional<String> slowFollower() {
+    return latest()
+        .filter(seen -> watch.targets().stacked() && !factory.isStale(seen))
+        .flatMap(seen -> seen.view().disks().member(seen.view().latest()))
+        .filter(member -> member.role() == Role.Follower)
+        .map(Finding::node);
+  }
+
   StatusFactory factory() {
     return factory;
   }
@@ -160,15 +174,14 @@ final class EtcdMonitor {
   private EtcdTopologyStatus advise(EtcdObservation seen, EtcdTopologyStatus status) {
     RepairMemory known = repairMemory;
     RepairStatus repairs = watch.repairs();
+    EtcdFacts facts = facts(seen, with.clock().instant());
     return Recommender.withoutOwnRemovals(
-        status
+        new SlowMember(facts, known)
+            .withCommand(status.withBackup(watch.backup(), status.conditions()))
             .withRepairs(
                 repairs == null ? null : with.journal().complete(watch.topology(), repairs))
-            .withBackup(watch.backup(), status.conditions())
             .withAdvice(
-                watch.recommend()
-                    ? Recommender.plan(facts(seen, with.clock().instant()), known)
-                    : null,
+                watch.recommend() ? Recommender.plan(facts, known) : null,
                 recovery.published(targets(), seen.view()).orElse(null)));
   }
 
@@ -181,7 +194,7 @@ final class EtcdMonitor {
         Set.copyOf(now.cordoned()),
         now.paused(),
         now.times().hold(),
-        now.backup() != null && now.backup().runningOn() != null);
+        now.targets().backupRuns());
   }
 
   /** Takes over new settings. Returns false if a new prober is needed for them. */

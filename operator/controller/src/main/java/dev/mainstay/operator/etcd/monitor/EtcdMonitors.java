@@ -128,6 +128,13 @@ public final class EtcdMonitors implements EtcdSource, DrainClient, RepairClient
         .collect(Collectors.toSet());
   }
 
+  /** The nodes whose member is a follower with a slow disk. */
+  public Set<String> slowFollowers() {
+    return running.values().stream()
+        .flatMap(r -> r.slowFollower().stream())
+        .collect(Collectors.toSet());
+  }
+
   @Override
   public Optional<String> guarded() {
     return guardedWatch().map(MonitorConfig::topology);

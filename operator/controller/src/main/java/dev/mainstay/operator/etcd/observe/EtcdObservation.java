@@ -60,6 +60,7 @@ public record EtcdObservation(
         view.troubles().published(),
         view.troubles().alarms(),
         view.links().broken(),
+        view.disks().slow(),
         view.latest().performance().verdicts(),
         view.latest().nodes().stream().map(node -> node.ready()).toList(),
         view.orphans().size(),

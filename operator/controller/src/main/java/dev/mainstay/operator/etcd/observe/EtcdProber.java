@@ -5,6 +5,7 @@ import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.quorum.Answer;
+import dev.mainstay.operator.etcd.quorum.Disks;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Reasons;
@@ -59,6 +60,7 @@ public final class EtcdProber implements AutoCloseable {
   private volatile @Nullable EtcdObservation latest;
   private TopologyView first = TopologyView.INITIAL;
   private long detailsRead;
+  private @Nullable Long slowRound;
   private volatile boolean closed;
 
   /**
@@ -166,7 +168,9 @@ public final class EtcdProber implements AutoCloseable {
         problem.isEmpty() ? Addresses.of(now, before.latest().membership(), previous) : Map.of();
     List<Answer> answers = answers(addresses, last, counter);
     Performance performance =
-        metrics.next(MetricsReader.Target.of(addresses, answers, now.nodes(), before), time);
+        metrics.next(
+            MetricsReader.Target.of(addresses, answers, now.nodes(), before, readsAreSlow(counter)),
+            time);
     var round =
         new Round(
             time,
@@ -176,7 +180,8 @@ public final class EtcdProber implements AutoCloseable {
             now.zones(),
             problem,
             performance,
-            now.otherNodes());
+            now.otherNodes(),
+            now.backupRuns());
     TopologyView view = TopologyFold.next(before, round, now.rules(times.hold()));
     boolean changed = last == null || !EtcdObservation.publishesTheSame(before, view);
     boolean second = last != null && !last.confirmed();
@@ -186,6 +191,15 @@ public final class EtcdProber implements AutoCloseable {
     logTransition(before, observation);
     listeners.forEach(listener -> listener.accept(observation));
     return view.awaitsConfirmation();
+  }
+
+  /** Whether a recent round was slow, as it is if the leader's disk is. {@code begun}: this one. */
+  private boolean readsAreSlow(long begun) {
+    long now = nanos.getAsLong();
+    if (now - begun > Disks.SLOW_SYNC.toNanos()) {
+      slowRound = now;
+    }
+    return slowRound != null && now - slowRound < times.metricsInterval().toNanos();
   }
 
   private String credentialProblem() {

@@ -28,6 +28,7 @@ import java.util.Map;
  * @param layout which certificates the sidecar found; OTHER with an external etcd
  * @param electionTimeoutSeconds of etcd; 0 if the resource does not say
  * @param leaderMoves those that the operator asked for, from the status of the resource
+ * @param backupRuns whether a backup is being taken, from the same status
  */
 public record EtcdTargets(
     String topology,
@@ -43,7 +44,8 @@ public record EtcdTargets(
     List<NodeFact> otherNodes,
     Layout layout,
     int electionTimeoutSeconds,
-    List<LeaderMove> leaderMoves) {
+    List<LeaderMove> leaderMoves,
+    boolean backupRuns) {
   /** An election begins after up to two timeouts, and a split vote needs a second one. */
   private static final int ELECTION_TIMEOUTS = 5;
 
@@ -95,6 +97,7 @@ public record EtcdTargets(
         otherNodes,
         stacked() ? found : Layout.OTHER,
         electionTimeoutSeconds,
-        leaderMoves);
+        leaderMoves,
+        backupRuns);
   }
 }

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Reads the metrics of the members in the background, so that a slow page does not hold up a round.
  * Followers are read more often than the leader, because only their pages show the links between
  * them. While a member is missing the leader is read as often, because its page shows whether that
- * member lives. For one thread.
+ * member lives, and also while a disk may be slow. For one thread.
  */
 final class MetricsReader {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsReader.class);
@@ -59,7 +59,7 @@ final class MetricsReader {
    * A member that answers.
    *
    * @param node address of the selected node that runs it; empty if there is none
-   * @param seldom whether it is the leader, and no member is missing
+   * @param seldom whether it is the leader, and no member is missing or slow
    */
   record Target(URI url, String host, Optional<String> node, boolean seldom) {
     /** The members that have just answered, by id. {@code known} says where they run. */
@@ -67,10 +67,14 @@ final class MetricsReader {
         Map<String, URI> addresses,
         List<Answer> answers,
         List<NodeFact> nodes,
-        TopologyView known) {
+        TopologyView known,
+        boolean slowReads) {
       Map<Long, @Nullable String> nodeNames = new HashMap<>();
       known.latest().findings().forEach(f -> nodeNames.put(f.member().id(), f.node()));
-      boolean complete = known.latest().findings().stream().allMatch(Finding::good);
+      boolean well =
+          !slowReads
+              && known.disks().suspect() == null
+              && known.latest().findings().stream().allMatch(Finding::good);
       Map<Long, Target> members = new HashMap<>();
       for (Answer answer : answers) {
         long id = answer.memberId();
@@ -83,7 +87,7 @@ final class MetricsReader {
                   .map(NodeFact::address)
                   .findFirst();
           boolean leader = answer.status() != null && answer.status().leader() == id;
-          members.putIfAbsent(id, new Target(url, answer.host(), node, leader && complete));
+          members.putIfAbsent(id, new Target(url, answer.host(), node, leader && well));
         }
       }
       return members;

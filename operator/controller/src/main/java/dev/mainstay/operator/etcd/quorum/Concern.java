@@ -40,6 +40,8 @@ public enum Concern {
   SLOW_FSYNC(State.Degraded),
   SLOW_COMMIT(State.Degraded),
   HIGH_PEER_LATENCY(State.Degraded),
+  /** The disk of one voter is much slower than those of the others. */
+  SLOW_MEMBER(State.Degraded),
   CERTIFICATE_EXPIRING(State.Degraded);
 
   private final State state;
@@ -61,6 +63,7 @@ public enum Concern {
       Collection<MemberTrack> tracks,
       Ages ages,
       Links links,
+      Disks disks,
       Rules rules,
       Instant now) {
     Set<Concern> found = EnumSet.noneOf(Concern.class);
@@ -103,6 +106,7 @@ public enum Concern {
     put(found, SLOW_FSYNC, slow(seen, Kind.WAL_FSYNC));
     put(found, SLOW_COMMIT, slow(seen, Kind.BACKEND_COMMIT));
     put(found, HIGH_PEER_LATENCY, slow(seen, Kind.PEER_ROUND_TRIP));
+    put(found, SLOW_MEMBER, disks.slow() != null);
     return found;
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,18 @@ import java.util.stream.Collectors;
  * @param heartbeats by id of a follower or learner
  */
 public record Links(
-    Set<Link> working, Set<Link> broken, Period period, Map<Long, Heartbeats> heartbeats) {
+    Set<Link> working,
+    Set<Link> broken,
+    Period period,
+    Map<Long, Heartbeats> heartbeats,
+    InterruptedLinks interrupted) {
   static final Links NONE =
-      new Links(Set.of(), Set.of(), new Period(Set.of(), 0, 0, Instant.MIN), Map.of());
+      new Links(
+          Set.of(),
+          Set.of(),
+          new Period(Set.of(), 0, 0, Instant.MIN),
+          Map.of(),
+          InterruptedLinks.NONE);
 
   public Links {
     working = Set.copyOf(working);
@@ -56,7 +66,7 @@ public record Links(
     }
   }
 
-  static Links next(Links before, Assessment seen, Instant now) {
+  static Links next(Links before, Assessment seen, Collection<MemberTrack> tracks, Instant now) {
     Period period = before.period.next(seen, now);
     Map<Long, Reading> pages = seen.performance().recent();
     Map<Long, Heartbeats> heartbeats = new HashMap<>();
@@ -83,7 +93,14 @@ public record Links(
         }
       }
     }
-    return new Links(working, broken, period, heartbeats);
+    Map<Long, Heartbeats> readable = new HashMap<>(heartbeats);
+    readable.keySet().retainAll(pages.keySet());
+    return new Links(
+        working,
+        broken,
+        period,
+        heartbeats,
+        before.interrupted.next(tracks, period, readable, broken, now));
   }
 
   /** Ids of the members that miss the heartbeats of another member. */
@@ -109,12 +126,21 @@ public record Links(
         link -> !broken.contains(link));
   }
 
-  /** How many voters may fail in spite of the broken links, but not more than {@code most}. */
+  /** Whether a link is neither broken, nor unconfirmed after an interruption. */
+  public boolean counts(Link link) {
+    return !broken.contains(link) && !interrupted.unconfirmed().contains(link);
+  }
+
+  public boolean allCount() {
+    return broken.isEmpty() && interrupted.unconfirmed().isEmpty();
+  }
+
+  /** How many voters may fail with the links that count, but not more than {@code most}. */
   int tolerance(Assessment seen, int most) {
-    if (broken.isEmpty()) {
+    if (allCount()) {
       return most;
     }
-    Electorate all = electorate(seen);
+    Electorate all = electorate(seen).over(this::counts);
     List<Set<Long>> each = all.voters().stream().map(Set::of).toList();
     int count = most;
     while (count > 0 && !all.survives(count, each)) {
@@ -125,8 +151,16 @@ public record Links(
 
   /** Whether links are broken, and the others could not elect a leader without these members. */
   boolean prevents(Assessment seen, List<Finding> lost) {
-    return !broken.isEmpty()
-        && !electorate(seen).without(lost.stream().map(f -> f.member().id()).toList()).canElect();
+    return !broken.isEmpty() && !without(seen, lost).canElect();
+  }
+
+  /** The same if the unconfirmed links are broken too. */
+  boolean mayPrevent(Assessment seen, List<Finding> lost) {
+    return !allCount() && !without(seen, lost).over(this::counts).canElect();
+  }
+
+  private Electorate without(Assessment seen, List<Finding> lost) {
+    return electorate(seen).without(lost.stream().map(f -> f.member().id()).toList());
   }
 
   /** Names the broken links, such as "cp-2 and cp-3 cannot reach each other"; empty without any. */

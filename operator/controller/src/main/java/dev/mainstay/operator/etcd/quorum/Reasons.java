@@ -58,7 +58,7 @@ public final class Reasons {
                   + few(concerns, findings)
                   + others(concerns, findings);
           case Degraded -> problems(findings) + others(concerns, findings);
-          // A member may be missing already, because a worse state has a hold time.
+          // In an election no member participates, and a worse state has a hold time.
           case Healthy ->
               problems(findings).isEmpty() ? "All voters participate." : problems(findings);
         };
@@ -138,7 +138,8 @@ public final class Reasons {
       case CERTIFICATE_EXPIRING ->
           "The certificate of a member expires soon or has expired: see CertificatesValid.";
       case LEADER_CHURN -> "The leader changes often: check disk and network of the members.";
-      case SLOW_FSYNC, SLOW_COMMIT -> "The disk of a member is slow: see PerformanceHealthy.";
+      case SLOW_FSYNC, SLOW_COMMIT, SLOW_MEMBER ->
+          "The disk of a member is slow: see PerformanceHealthy.";
       case HIGH_PEER_LATENCY -> "The network between members is slow: see PerformanceHealthy.";
     };
   }

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param credentialProblem why no request could be sent; empty if there was no problem
  * @param performance the measurements that are available; they are read independently of the rounds
  * @param otherNodes the nodes that the resource does not select; there may be thousands
+ * @param backupRuns whether a backup is being taken
  */
 public record Round(
     Instant time,
@@ -26,7 +27,8 @@ public record Round(
     Map<String, String> zones,
     String credentialProblem,
     Performance performance,
-    List<NodeFact> otherNodes) {
+    List<NodeFact> otherNodes,
+    boolean backupRuns) {
   public Round {
     nodes = List.copyOf(nodes);
     zones = Map.copyOf(zones);

@@ -8,6 +8,7 @@ import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The fault tolerance and the members change after two equal rounds. A better state is published
  * after two rounds, a worse one after the hold time. A second cluster id is published at once.
+ * Healthy ends as soon as a voter is published as missing.
  */
 public final class TopologyFold {
   private static final int HISTORY = 20;
@@ -50,8 +52,9 @@ public final class TopologyFold {
     int tolerance = median(before.tolerance(), before.rawTolerance(), rawTolerance);
     Leader leader = leader(before, seen, now);
     Ages ages = Ages.next(before, seen, leader, now);
-    Links links = Links.next(before.links(), seen, now);
-    Set<Concern> concerns = Concern.of(seen, tracks.values(), ages, links, rules, now);
+    Links links = Links.next(before.links(), seen, tracks.values(), now);
+    Disks disks = before.disks().next(seen, round.backupRuns(), now);
+    Set<Concern> concerns = Concern.of(seen, tracks.values(), ages, links, disks, rules, now);
     State raw = raw(seen, loss, concerns);
     // The results of the rounds may alternate, so that two equal ones never follow each other. If
     // none of them proves a quorum for long enough, a state that claims a quorum must end.
@@ -60,6 +63,14 @@ public final class TopologyFold {
     boolean urgent = raw == State.SplitBrain || concerns.contains(Concern.CORRUPT);
     boolean unfounded = blind && statesQuorum(before.state());
     Settled settled = settle(before, raw, urgent || unfounded, now, rules);
+    if (settled.state == State.Healthy && someVotersAreMissing(tracks.values())) {
+      // If the quorum is lost during the hold time, the resource would keep Healthy beside 2/3.
+      Instant since = settled.pendingSince == null ? now : settled.pendingSince;
+      settled =
+          raw == State.AtRisk
+              ? new Settled(raw, since, null)
+              : new Settled(State.Degraded, since, since);
+    }
     return new TopologyView(
         firstRound,
         now,
@@ -78,8 +89,16 @@ public final class TopologyFold {
         ages,
         history(before, settled, seen, concerns),
         links,
+        disks,
         Cordons.of(round),
         rules.hold());
+  }
+
+  /** In an election all are missing, and that must raise no alarm. */
+  private static boolean someVotersAreMissing(Collection<MemberTrack> tracks) {
+    List<Finding> voters =
+        tracks.stream().map(MemberTrack::published).filter(f -> !f.member().learner()).toList();
+    return voters.stream().anyMatch(Finding::good) && !voters.stream().allMatch(Finding::good);
   }
 
   private static Map<Long, Instant> leaderless(TopologyView before, Round round) {

@@ -47,6 +47,7 @@ public record TopologyView(
     Ages ages,
     List<StateChange> history,
     Links links,
+    Disks disks,
     Cordons cordons,
     Duration hold) {
   static final int NOT_KNOWN = Integer.MIN_VALUE;
@@ -75,6 +76,7 @@ public record TopologyView(
         Ages.NONE,
         history,
         Links.NONE,
+        Disks.NONE,
         Cordons.NONE,
         Rules.DEFAULT_HOLD);
   }
@@ -209,9 +211,13 @@ public record TopologyView(
   public IfLost ifLost(List<Finding> lost) {
     IfLost byNumber =
         quorum().map(q -> FailureDomain.ifLost(lost, spareVoters(), q)).orElse(IfLost.Unknown);
-    return byNumber == IfLost.QuorumKept && links.prevents(latest, lost)
-        ? IfLost.QuorumLost
-        : byNumber;
+    if (byNumber != IfLost.QuorumKept) {
+      return byNumber;
+    }
+    if (links.prevents(latest, lost)) {
+      return IfLost.QuorumLost;
+    }
+    return links.mayPrevent(latest, lost) ? IfLost.Unknown : byNumber;
   }
 
   /** The zones of the published members, ascending by name. Members without a zone come first. */

@@ -118,7 +118,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
         .findFirst();
   }
 
-  /** The voters that keep up and are not cordoned, by name. */
+  /** The voters that keep up, and are neither cordoned nor slow, by name. */
   static Stream<Finding> successors(EtcdFacts seen, RepairMemory memory) {
     MemberStatus leader = seen.leader().flatMap(l -> memory.status(l.member().id())).orElse(null);
     if (leader == null) {
@@ -126,8 +126,17 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
     }
     return seen.findings().stream()
         .filter(f -> !seen.isCordoned(f) && f.member().id() != leader.memberId())
+        .filter(f -> !seen.view().disks().isSlow(f.member().id()))
         .filter(f -> Successors.forRepair(f, memory.statuses(), leader.appliedIndex()))
         .sorted(Comparator.comparing(Finding::title));
+  }
+
+  /** The first of them that has taken part in the last round, and has not lost its Node. */
+  static Optional<Finding> successorForRepair(EtcdFacts seen, RepairMemory memory) {
+    return successors(seen, memory)
+        .filter(f -> f.node() != null || !seen.targets().stacked())
+        .filter(f -> !memory.absences().members().containsKey(f.member().id()))
+        .findFirst();
   }
 
   private @Nullable String objection(Gate gate) {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that the decision about a repair depends on.
  *
- * @param allowed whether both the resource and the chart allow repairs
+ * @param allowed whether both the resource and the chart allow the repairs of the mode Repair
+ * @param mayMoveSlowLeader whether both allow that
  * @param before the repairs so far
  * @param nodeUids by name, as just read from the API server: {@link #DELETED} for a Node that does
  *     not exist, and no entry if the read failed
@@ -32,6 +33,7 @@ public record RepairFacts(
     EtcdFacts seen,
     RepairMemory memory,
     boolean allowed,
+    boolean mayMoveSlowLeader,
     RepairStatus before,
     Map<String, String> nodeUids,
     @Nullable GuardStatus guard,

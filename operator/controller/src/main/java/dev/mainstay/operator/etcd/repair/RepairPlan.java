@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param status to be written first
  * @param call to be sent after that; null if there is none
  * @param ended the repairs whose result this decision has found
- * @param notes what the resource says about members that block a join
+ * @param notes what the resource says about members that block a join, or are slow
  * @param soon whether the next rounds may change the decision without changing the status
  */
 public record RepairPlan(

@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the operator removes a dead member, or moves the leadership off a cordoned node. A
- * repair is in the status before its request is sent, so the operator may die at any time. Pure.
+ * Decides when the operator removes a dead member, or moves the leadership off a cordoned node or a
+ * slow disk. A repair is in the status before its request is sent, so the operator may die at any
+ * time. Pure.
  */
 public final class RepairPlanner {
   private static final Duration BETWEEN_MOVES = Duration.ofMinutes(1);
@@ -32,11 +34,13 @@ public final class RepairPlanner {
   private final RepairFacts facts;
   private final EtcdFacts seen;
   private final Assessment latest;
+  private final SlowMember slow;
 
   private RepairPlanner(RepairFacts facts) {
     this.facts = facts;
     seen = facts.seen();
     latest = seen.view().latest();
+    slow = new SlowMember(seen, facts.memory());
   }
 
   public static RepairPlan plan(RepairFacts facts) {
@@ -50,14 +54,14 @@ public final class RepairPlanner {
     List<Repair> ended =
         running.stream().flatMap(r -> Attempts.outcome(facts, r).stream()).toList();
     Call call =
-        facts.allowed() && running.isEmpty() && Attempts.rested(facts)
+        running.isEmpty() && Attempts.rested(facts)
             ? removal(lost).or(this::move).orElse(null)
             : null;
     return new RepairPlan(
         status(ended, call),
         call,
         ended,
-        lost.stream().map(LostMember::note).toList(),
+        Stream.concat(lost.stream().map(LostMember::note), slow.note(facts).stream()).toList(),
         call != null
             || !running.isEmpty()
             || lost.stream().anyMatch(m -> facts.memory().absences().of(m.member()).endsSoon()));
@@ -109,28 +113,28 @@ public final class RepairPlanner {
 
   private Optional<Call> move() {
     var proposal = new Proposal(ActionType.MoveLeader, latest.leaderId());
-    Optional<Finding> leader = seen.leader().filter(seen::isCordoned);
+    Optional<Finding> leader = seen.leader();
+    boolean cordoned =
+        facts.allowed() && leader.filter(seen::isCordoned).isPresent() && !leftToGuard(proposal);
     if (leader.isEmpty()
+        || !(cordoned || slow.shouldHandOver(facts))
         || Gates.againstRepair(seen, facts.memory(), proposal).or(facts::obstacle).isPresent()
         || !seen.view().links().broken().isEmpty()
-        || leftToGuard(proposal)
         || facts.leaderMovedWithin(BETWEEN_MOVES)
         || !Attempts.due(facts, proposal)) {
       return Optional.empty();
     }
-    return Gates.successors(seen, facts.memory())
-        .filter(
-            f ->
-                f.node() != null
-                    && !facts.memory().absences().members().containsKey(f.member().id()))
-        .findFirst()
+    return Gates.successorForRepair(seen, facts.memory())
         .map(
             next ->
                 call(
                     proposal,
                     next.member().id(),
-                    "Move of etcd's leadership from the cordoned node %s to %s."
-                        .formatted(leader.get().title(), next.title())));
+                    "Move of etcd's leadership from the %s %s to %s."
+                        .formatted(
+                            cordoned ? "cordoned node" : "slow member",
+                            leader.get().title(),
+                            next.title())));
   }
 
   private boolean leftToGuard(Proposal move) {

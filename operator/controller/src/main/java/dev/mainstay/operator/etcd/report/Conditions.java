@@ -106,6 +106,15 @@ public final class Conditions {
   }
 
   private static Line faultTolerant(TopologyView view, String summary) {
+    // The state follows a missing voter at once, but its consequences need two rounds with a
+    // quorum.
+    if ((view.state() == State.Degraded || view.state() == State.AtRisk)
+        && view.quorum().filter(q -> q.participating() < q.voters()).isPresent()
+        && !view.troubles().has(Concern.VOTER_MISSING)) {
+      return view.troubles().raw().contains(Concern.BELOW_MINIMUM)
+          ? new Line(Truth.FALSE, shortage(view), summary)
+          : new Line(Truth.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
+    }
     return switch (view.state()) {
       case Healthy, Degraded -> new Line(Truth.TRUE, EtcdReason.TOLERANCE_SUFFICIENT, summary);
       case AtRisk, ReadOnly -> {

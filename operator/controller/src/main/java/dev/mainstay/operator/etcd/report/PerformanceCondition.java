@@ -90,6 +90,7 @@ final class PerformanceCondition {
         Kind.PEER_ROUND_TRIP,
         "a round trip between members",
         "Check the network between those nodes, port 2380, for congestion and packet loss.");
+    view.disks().describe(view.latest()).ifPresent(text -> found.put(EtcdReason.SLOW_MEMBER, text));
     return found;
   }
 

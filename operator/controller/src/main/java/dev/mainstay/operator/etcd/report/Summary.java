@@ -22,7 +22,11 @@ final class Summary {
                     "%d of %d voters participate, %d required; "
                         .formatted(q.participating(), q.voters(), q.required()))
             .orElse("");
-    return numbers + consequence(view) + " " + Reasons.of(view);
+    String links =
+        view.links().interrupted().unconfirmed().isEmpty()
+            ? ""
+            : " After an interruption, the links between followers count once all their heartbeats arrive again.";
+    return numbers + consequence(view) + links + " " + Reasons.of(view);
   }
 
   /**
@@ -52,7 +56,7 @@ final class Summary {
             : now == 0
                 ? "losing one more %s %s."
                     .formatted(
-                        view.links().broken().isEmpty() ? "stops" : "can stop",
+                        view.links().allCount() ? "stops" : "can stop",
                         stacked ? "the API server" : "every write")
                 : now == 1 ? "1 more may fail." : now + " more may fail.";
       }

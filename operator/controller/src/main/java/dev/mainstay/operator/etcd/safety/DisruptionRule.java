@@ -157,7 +157,8 @@ final class DisruptionRule {
         steady.sound()
             && steady.spare().containsAll(possible)
             && placement.survives(
-                others.over(steady.links()::contains), union(lost, steady.leaving()));
+                others.over(link -> steady.links().contains(link) && view.links().counts(link)),
+                union(lost, steady.leaving()));
     return settled ? Objection.NONE : Objection.SETTLING;
   }
 

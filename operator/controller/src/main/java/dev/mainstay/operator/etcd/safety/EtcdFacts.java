@@ -47,8 +47,12 @@ public record EtcdFacts(
     return findings().stream().filter(f -> f.member().id() == memberId).findFirst();
   }
 
+  /** A leader with a slow disk counts also while its own reads time out, as they often do. */
   public Optional<Finding> leader() {
-    return findings().stream().filter(f -> f.role() == Role.Leader && participates(f)).findFirst();
+    return findings().stream()
+        .filter(f -> f.role() == Role.Leader)
+        .filter(f -> participates(f) || view().disks().isSlow(f.member().id()))
+        .findFirst();
   }
 
   public boolean isCordoned(Finding finding) {

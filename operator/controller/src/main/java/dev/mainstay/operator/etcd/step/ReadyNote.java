@@ -23,10 +23,16 @@ public record ReadyNote(EtcdReason reason, String subject, String advice) {
   }
 
   public EtcdTopologyStatus addTo(EtcdTopologyStatus status) {
+    return append(status, ConditionType.READY, text());
+  }
+
+  /** Adds a text to the message of any condition. */
+  public static EtcdTopologyStatus append(
+      EtcdTopologyStatus status, ConditionType type, String text) {
     return status.withBackup(
         status.backup(),
         conditions(status).stream()
-            .map(c -> c.type().equals(ConditionType.READY.text()) ? noted(c, text()) : c)
+            .map(c -> c.type().equals(type.text()) ? noted(c, text) : c)
             .toList());
   }
 

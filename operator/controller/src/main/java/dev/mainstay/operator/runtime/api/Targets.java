@@ -11,6 +11,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.etcd.config.MonitorConfig;
 import dev.mainstay.operator.kube.Node;
+import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.runtime.AtomicFile;
 import dev.mainstay.operator.status.RootCause;
@@ -225,7 +226,9 @@ public final class Targets {
             status.ports().status(),
             nodes,
             candidates,
-            clientPort(status)));
+            clientPort(status),
+            !Unreadable.has(endpoint, "spec.failover")
+                && endpoint.getSpec().failover().detectsPartialFailures()));
   }
 
   /** The port of {@code status.endpoint}; 0 if that is missing or damaged. */

@@ -46,6 +46,11 @@ public record CertificateFiles(
     return dates;
   }
 
+  /** The CAs of the API servers; none if they cannot be read. */
+  public List<X509Certificate> clusterAuthorities() {
+    return clusterCa == null ? List.of() : read(Path.of(clusterCa));
+  }
+
   /** A file may also have unrelated and replaced CAs, so the issuer that lasts longest counts. */
   private static Optional<X509Certificate> authority(Path file, List<X509Certificate> issued) {
     var issuers = issued.stream().map(X509Certificate::getIssuerX500Principal).toList();

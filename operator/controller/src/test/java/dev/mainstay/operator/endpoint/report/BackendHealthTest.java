@@ -11,6 +11,7 @@ import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the answers of cp-1, cp-2 and cp-3 to the two load balancers of a node mean. */
 class BackendHealthTest {
   private static final List<String> NODES = List.of("cp-1", "cp-2", "cp-3");
+  private final SnapshotBuilder seen = new SnapshotBuilder(Specs.with(""));
+  private Duration forbidden = Duration.ofSeconds(15);
 
   @ParameterizedTest(name = "{0} and {1}: {3}")
   @CsvSource(
@@ -46,6 +49,32 @@ class BackendHealthTest {
     // Then
     assertThat(line).extracting(Line::truth, Line::reason).containsExactly(truth, reason);
     assertThat(line.message()).contains(message);
+  }
+
+  @Test
+  void serverThatStartsIsNotBlamedOnRbac() {
+    forbidden = Duration.ofSeconds(14);
+
+    assertThat(health(report("200 403 200", "200 403 200")).reason())
+        .isEqualTo(EndpointReason.SOME_DO_NOT_ANSWER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "200 200 200, 2 of 3 API servers are usable.",
+    "200 503 200, 2 of 3 API servers are usable.",
+    "200 200 503, 1 of 3 API servers are usable; not cp-3"
+  })
+  void serverWithARefusedCertificateCountsAsDown(String answers, String count) {
+    // Given
+    seen.refusedCertificates.put("cp-2", "has expired");
+
+    // When
+    Line line = health(report(answers, answers));
+
+    // Then
+    assertThat(line.reason()).isEqualTo(EndpointReason.CERTIFICATE_REFUSED);
+    assertThat(line.message()).contains("on cp-2 has expired", count);
   }
 
   @Test
@@ -79,13 +108,13 @@ class BackendHealthTest {
     return new NodeReport("cp-1", null, null, pair, null, null, false, null);
   }
 
-  private static Line health(NodeReport... reports) {
-    var seen = new SnapshotBuilder(Specs.with(""));
+  private Line health(NodeReport... reports) {
+
     NODES.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
     for (int i = 0; i < reports.length; i++) {
       seen.report(NODES.get(i), reports[i]);
     }
-    return BackendHealth.of(seen.build(), Plans.balancing(NODES));
+    return BackendHealth.of(seen.build(), Plans.balancing(NODES), forbidden);
   }
 
   private static LoadBalancer loadBalancer(String answers) {

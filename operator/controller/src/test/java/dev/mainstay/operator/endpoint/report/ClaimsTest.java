@@ -15,6 +15,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.vrrp.rollout.Step;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class ClaimsTest {
     var seen = agents.build();
 
     // Then
-    assertThat(BackendHealth.of(seen, seen.plan()).truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(BackendHealth.of(seen, seen.plan(), Duration.ZERO).truth()).isEqualTo(Truth.UNKNOWN);
     assertThat(FaultTolerance.of(seen, false).message()).doesNotContain("API server", "cp-1");
   }
 

@@ -43,7 +43,7 @@ class EndpointMetricsTest {
       observer.watch(
           List.of(
               new EndpointTargets(
-                  "main", List.of(ip("127.0.0.1")), port, port, Map.of(), Map.of(), 0)));
+                  "main", List.of(ip("127.0.0.1")), port, port, Map.of(), Map.of(), 0, true)));
 
       // Then
       Awaitility.await()

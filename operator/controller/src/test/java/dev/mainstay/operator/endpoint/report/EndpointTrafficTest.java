@@ -10,6 +10,8 @@ import dev.mainstay.operator.endpoint.observe.DrainExchange.Answer;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Avoided;
+import dev.mainstay.operator.protocol.report.LeavingNodes.Flaw;
 import dev.mainstay.operator.status.NodeTraffic;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
@@ -38,18 +40,34 @@ class EndpointTrafficTest {
 
   @BeforeEach
   void watch() {
-    observer.watch(List.of(new EndpointTargets("main", List.of(), 1, 1, Map.of(), Map.of(), 0)));
+    observer.watch(
+        List.of(new EndpointTargets("main", List.of(), 1, 1, Map.of(), Map.of(), 0, true)));
     observer.onChange(reconciles::add);
   }
 
   @Test
   void agentsGetNoPageBeforeThePermitIsKnown() {
-    assertThat(traffic.page(Set.of())).isEmpty();
+    assertThat(traffic.page(List.of(), Set.of(), Set.of())).isEmpty();
 
     permit("cp-2");
 
-    assertThat(traffic.page(Set.of("cp-3")).flatMap(LeavingNodes::parse))
-        .contains(new LeavingNodes(Set.of("cp-2"), Set.of(), Set.of("cp-3")));
+    assertThat(traffic.page(List.of(), Set.of("cp-3"), Set.of()).flatMap(LeavingNodes::parse))
+        .contains(new LeavingNodes(Set.of("cp-2"), Set.of(), Set.of("cp-3"), Set.of()));
+  }
+
+  @Test
+  void onlyEndpointsThatDetectPartialFailuresAvoidServers() {
+    traffic.recorded(Optional.empty());
+    observer.refuseCertificates("main", Map.of("cp-2", "has expired"));
+    var on = new EndpointTargets("main", List.of(), 1, 9444, Map.of(), Map.of(), 0, true);
+    var off = new EndpointTargets("other", List.of(), 1, 9454, Map.of(), Map.of(), 0, false);
+
+    var page =
+        traffic.page(List.of(on, off), Set.of(), Set.of("cp-3")).flatMap(LeavingNodes::parse);
+
+    assertThat(page.orElseThrow().avoided())
+        .containsExactlyInAnyOrder(
+            new Avoided(9444, "cp-2", Flaw.CERTIFICATE), new Avoided(9444, "cp-3", Flaw.DISK));
   }
 
   @Test

@@ -143,7 +143,7 @@ class FaultToleranceTest {
   private static EndpointTargets targets(String endpoint, String... nodes) {
     Map<String, IpAddress> addresses = new HashMap<>();
     Stream.of(nodes).forEach(node -> addresses.put(node, ip("127.0.0.1")));
-    return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0);
+    return new EndpointTargets(endpoint, List.of(), 1, 1, addresses, Map.of(), 0, true);
   }
 
   @ParameterizedTest

@@ -299,7 +299,7 @@ final class ObservedCluster {
     return StatusFactory.status(
         snapshot.build(),
         new Outcome(plan, new Rendering(LB, keepalived), step, null),
-        new Doubts(doubt, Duration.ZERO),
+        new Doubts(doubt, Duration.ZERO, Duration.ZERO),
         new FailoverStatus(0L, null, null, null),
         true,
         true);

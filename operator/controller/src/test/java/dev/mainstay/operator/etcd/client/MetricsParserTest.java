@@ -13,6 +13,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricsParserTest {
@@ -34,6 +35,14 @@ class MetricsParserTest {
         .containsEntry(0.001, 10L)
         .containsEntry(8.192, 30L)
         .containsEntry(INFINITE, 30L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, true"})
+  void tellsOfADefragmentation(int gauge, boolean runs) throws IOException {
+    String page = "etcd_disk_defrag_inflight " + gauge + "\n" + FakeMetrics.page(7, 10, 20);
+
+    assertThat(parse(page).defragmenting()).isEqualTo(runs);
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -345,5 +346,19 @@ class DrainPlannerTest {
     assertThat(cluster.pass(4).state())
         .isEqualTo("cp-1 Released; [cp-1, cp-3]; [cp-2 PermitTaken]");
     assertThat(cluster.status().leaderMoves()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2", "400, 3"})
+  void successorWithASlowDiskIsTheLastChoice(int millisOfSecond, long leader) {
+    // Given
+    var cluster = new DrainedCluster(3);
+    cluster.sim.disks.take(3, millisOfSecond, 3);
+
+    // When
+    cluster.pass(60).drain("cp-1").pass(20);
+
+    // Then
+    assertThat(cluster.sim.leader()).isEqualTo(leader);
   }
 }

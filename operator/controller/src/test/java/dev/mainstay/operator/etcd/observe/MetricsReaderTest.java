@@ -69,7 +69,11 @@ class MetricsReaderTest {
   private Target leader(SimulatedRounds cluster) {
     List<Answer> answers = cluster.rounds().seen().seen().answers();
     return Target.of(
-            Map.of(answers.getFirst().host(), etcd.url(1)), answers, List.of(), cluster.view())
+            Map.of(answers.getFirst().host(), etcd.url(1)),
+            answers,
+            List.of(),
+            cluster.view(),
+            false)
         .get(1L);
   }
 

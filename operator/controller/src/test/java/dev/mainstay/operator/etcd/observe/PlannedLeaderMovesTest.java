@@ -77,7 +77,8 @@ class PlannedLeaderMovesTest {
             List.of(),
             Layout.OTHER,
             0,
-            status.leaderMoves())
+            status.leaderMoves(),
+            false)
         .seenWith(true, Layout.KUBEADM)
         .rules(Rules.DEFAULT_HOLD);
   }

@@ -90,7 +90,7 @@ public final class Pages {
         member, histograms, 0, Set.of(), new MemberMetrics.Traffic(Map.of(), Map.of(), 0));
   }
 
-  private static SortedMap<Double, Long> empty() {
+  static SortedMap<Double, Long> empty() {
     var counts = new TreeMap<Double, Long>();
     for (int i = 0; i < 14; i++) {
       counts.put(0.001 * (1 << i), 0L);

@@ -73,6 +73,8 @@ public final class SimulatedEtcd {
   public final Set<Integer> cordoned = new HashSet<>();
 
   public final SimulatedLinks links = new SimulatedLinks();
+  public final SimulatedDisks disks = new SimulatedDisks();
+  boolean backupRuns;
 
   /** Whether etcd's user management refuses the status. */
   public boolean statusDenied;
@@ -200,8 +202,9 @@ public final class SimulatedEtcd {
         answers,
         zonesByHost(),
         credentialProblem,
-        performance.with(links.pages(now, connected)),
-        List.of());
+        performance.with(disks.addTo(links.pages(now, connected))),
+        List.of(),
+        backupRuns);
   }
 
   private NodeFact node(int i) {

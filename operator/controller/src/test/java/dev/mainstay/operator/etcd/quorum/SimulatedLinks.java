@@ -29,6 +29,7 @@ public final class SimulatedLinks {
   private final Set<List<Integer>> dropped = new HashSet<>();
   private final Map<Integer, Long> received = new HashMap<>();
   private final Map<Long, Reading> pages = new HashMap<>();
+  private final Map<List<Integer>, Long> queued = new HashMap<>();
   private long millis;
 
   /** Both members notice at once that they are not connected. */
@@ -45,6 +46,16 @@ public final class SimulatedLinks {
   public SimulatedLinks dropFrom(int sender, int receiver) {
     dropped.add(List.of(sender, receiver));
     return this;
+  }
+
+  /** One of the two connections from the sender waits for a retransmission. */
+  void stall(int sender, int receiver) {
+    queued.put(List.of(sender, receiver), 0L);
+  }
+
+  /** Ends {@link #stall}. All that was queued arrives at once. */
+  void retransmit(int sender, int receiver) {
+    received.merge(receiver, queued.remove(List.of(sender, receiver)), Long::sum);
   }
 
   public void heal() {
@@ -73,6 +84,10 @@ public final class SimulatedLinks {
         if (peer != member && !refused.contains(Link.of(member, peer))) {
           sent.put(peer + 1L, bytes(member, peer, millis));
           long news = bytes(peer, member, millis) - bytes(peer, member, before);
+          if (queued.containsKey(List.of(peer, member))) {
+            news /= 2;
+            queued.merge(List.of(peer, member), news, Long::sum);
+          }
           received.merge(member, arrives(peer, member) ? news : 0, Long::sum);
         }
       }

@@ -56,7 +56,7 @@ class TopologyFoldTest {
   }
 
   @Test
-  void toleranceChangesAfterTwoRoundsAndStateAfterHoldTime() {
+  void missingVoterChangesToleranceAndStateAfterTwoRounds() {
     // Given
     sim.rounds(3);
     sim.set(2, Fate.DOWN);
@@ -70,9 +70,24 @@ class TopologyFoldTest {
     assertThat(first.faultToleranceNow()).hasValue(1);
     assertThat(first.awaitsConfirmation()).isTrue();
     assertThat(second.faultToleranceNow()).hasValue(0);
-    assertThat(second.state()).isEqualTo(State.Healthy);
+    assertThat(second.state()).isEqualTo(State.AtRisk);
     assertThat(held.state()).isEqualTo(State.AtRisk);
     assertThat(held.stateSince()).isEqualTo(first.time());
+  }
+
+  @Test
+  void healthyEndsAlsoIfTheQuorumIsLostInTheNextRound() {
+    // Given
+    sim.rounds(3);
+    sim.set(2, Fate.DOWN).round(2);
+
+    // When
+    TopologyView view = sim.set(1, Fate.DOWN).round(2);
+
+    // Then
+    assertThat(view.quorum()).hasValue(new Quorum(3, 2));
+    assertThat(view.state()).isEqualTo(State.Degraded);
+    assertThat(sim.rounds(6).state()).isEqualTo(State.QuorumLost);
   }
 
   @Test
@@ -94,7 +109,7 @@ class TopologyFoldTest {
   void recoveryNeedsTwoRounds() {
     // Given
     sim = SimulatedEtcd.withDown(3, 1);
-    sim.rounds(10);
+    sim.rounds(2);
     sim.set(2, Fate.UP);
 
     // When

@@ -44,7 +44,7 @@ class LeaderMoveTest {
         row("fails", c -> c.callsWork = false, "move to 2", "move to 2", "move to 2"));
   }
 
-  private static Arguments row(String name, Consumer<RepairedCluster> change, String... calls) {
+  static Arguments row(String name, Consumer<RepairedCluster> change, String... calls) {
     return argumentSet(name, change, List.of(calls));
   }
 

@@ -45,6 +45,7 @@ public final class RepairedCluster implements RepairClient {
   final MeterRegistry metrics = new SimpleMeterRegistry();
   ActionMode mode = ActionMode.Repair;
   boolean paused;
+  boolean moveSlowLeader;
   boolean nodesReadable = true;
   boolean callsWork = true;
   boolean callsAnswered = true;
@@ -112,7 +113,13 @@ public final class RepairedCluster implements RepairClient {
     topology.setMetadata(new ObjectMetaBuilder().withName("main").build());
     topology.setSpec(
         new EtcdTopologySpec(
-            null, null, null, null, null, new EtcdTopologySpec.Actions(mode), paused));
+            null,
+            null,
+            null,
+            null,
+            null,
+            new EtcdTopologySpec.Actions(mode, moveSlowLeader),
+            paused));
     topology.setStatus(
         NO_STATUS
             .withRepairs(status)

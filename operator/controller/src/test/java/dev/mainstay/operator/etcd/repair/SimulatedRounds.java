@@ -17,6 +17,7 @@ import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import dev.mainstay.operator.etcd.quorum.Round;
+import dev.mainstay.operator.etcd.quorum.SimulatedDisks;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -57,6 +58,7 @@ public final class SimulatedRounds {
     public boolean removed;
     public boolean otherCluster;
     public boolean otherView;
+    boolean readsTimeOut;
     public long term = 7;
     public String version = "3.6.6";
 
@@ -93,6 +95,7 @@ public final class SimulatedRounds {
 
   public final List<Part> parts = new ArrayList<>();
   public final Set<String> cordoned = new HashSet<>();
+  final SimulatedDisks disks = new SimulatedDisks();
   public List<String> errors = List.of();
   public String network = "192.0.2.";
   public int extraNodes;
@@ -226,9 +229,11 @@ public final class SimulatedRounds {
     }
     return Performance.next(Performance.NONE, pages, Set.of(), now)
         .with(
-            pages.stream()
-                .collect(
-                    Collectors.toMap(MemberMetrics::memberId, page -> new Reading(page, now))));
+            disks.addTo(
+                pages.stream()
+                    .collect(
+                        Collectors.toMap(
+                            MemberMetrics::memberId, page -> new Reading(page, now)))));
   }
 
   private EtcdFacts situation() {
@@ -248,7 +253,7 @@ public final class SimulatedRounds {
           new Answer(host(i), null, null, null, Failure.REFUSED, "connection refused");
       case LEARNER -> new Answer(host(i), status(i), null, null, Failure.LEARNER, "learner");
       case UP -> {
-        boolean quorate = quorate();
+        boolean quorate = quorate() && !part.readsTimeOut;
         yield new Answer(
             host(i),
             status(i),

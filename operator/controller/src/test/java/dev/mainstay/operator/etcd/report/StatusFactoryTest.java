@@ -274,4 +274,20 @@ class StatusFactoryTest {
     // Then
     assertThat(later.withoutReadings()).isEqualTo(now.withoutReadings());
   }
+
+  @Test
+  void lastStatusBeforeALostQuorumIsNotFaultTolerant() {
+    // Given
+    var failing = new SimulatedProber(SimulatedEtcd.withDown(3, 0)).rounds(5);
+    failing.sim.set(2, Fate.DOWN);
+    failing.rounds(1).sim.set(1, Fate.DOWN);
+
+    // When
+    EtcdTopologyStatus last = failing.rounds(1).status();
+
+    // Then
+    assertThat(last.quorumText()).isEqualTo("2/3");
+    assertThat(SimulatedProber.truths(last))
+        .containsEntry("FaultTolerant", "Unknown MembersUnknown");
+  }
 }

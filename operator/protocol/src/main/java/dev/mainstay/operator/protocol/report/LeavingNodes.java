@@ -6,18 +6,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * The nodes whose API server is about to stop serving. A replica tells the node agents. Unlike
- * {@link ExcludedNodes}, such a server stays the last resort.
+ * The nodes whose API server is about to stop serving, or serves badly. A replica tells the node
+ * agents. Unlike {@link ExcludedNodes}, such a server stays the last resort.
  *
  * @param drained the node with the drain guard's permit, if there is one
  * @param announced virtual IPs that another node than the drained one announces by BGP
  * @param refusing nodes whose etcd member refuses connections while the others have a quorum
+ * @param avoided API servers that should get no new connections
  */
-public record LeavingNodes(Set<String> drained, Set<IpAddress> announced, Set<String> refusing) {
-  public static final LeavingNodes NONE = new LeavingNodes(Set.of(), Set.of(), Set.of());
+public record LeavingNodes(
+    Set<String> drained, Set<IpAddress> announced, Set<String> refusing, Set<Avoided> avoided) {
+  public static final LeavingNodes NONE = new LeavingNodes(Set.of(), Set.of(), Set.of(), Set.of());
 
   /** Of the replica's page. It answers 503 until the replica knows the resources. */
   public static final String PATH = "/leaving";
@@ -33,6 +37,33 @@ public record LeavingNodes(Set<String> drained, Set<IpAddress> announced, Set<St
     drained = Collections.unmodifiableSortedSet(new TreeSet<>(drained));
     announced = Collections.unmodifiableSortedSet(new TreeSet<>(announced));
     refusing = Collections.unmodifiableSortedSet(new TreeSet<>(refusing));
+    avoided = Set.copyOf(avoided);
+  }
+
+  /** Why an API server that is ready serves badly. */
+  public enum Flaw {
+    /** Clients would refuse its certificate. */
+    CERTIFICATE,
+    /** Its etcd member has a slow disk. */
+    DISK
+  }
+
+  /** {@code statusPort}: of the agents of the endpoint that is meant. */
+  public record Avoided(int statusPort, String node, Flaw flaw) {
+    private static final Pattern LINE =
+        Pattern.compile("avoid (\\d{1,5}) (" + VALUE + ") (CERTIFICATE|DISK)");
+
+    private String line() {
+      return "avoid " + statusPort + " " + node + " " + flaw + "\n";
+    }
+
+    private static Set<Avoided> on(String page) {
+      return page.lines()
+          .map(LINE::matcher)
+          .filter(Matcher::matches)
+          .map(m -> new Avoided(Integer.parseInt(m.group(1)), m.group(2), Flaw.valueOf(m.group(3))))
+          .collect(Collectors.toSet());
+    }
   }
 
   public String page() {
@@ -40,6 +71,7 @@ public record LeavingNodes(Set<String> drained, Set<IpAddress> announced, Set<St
     drained.forEach(node -> page.append(DRAINED).append(node).append('\n'));
     announced.forEach(address -> page.append(ANNOUNCED).append(address).append('\n'));
     refusing.forEach(node -> page.append(REFUSING).append(node).append('\n'));
+    avoided.stream().map(Avoided::line).sorted().forEach(page::append);
     return page.append(LAST_LINE).append('\n').toString();
   }
 
@@ -52,7 +84,8 @@ public record LeavingNodes(Set<String> drained, Set<IpAddress> announced, Set<St
         new LeavingNodes(
             Set.copyOf(values(page, DRAINED)),
             Set.copyOf(IpAddress.parseAll(values(page, ANNOUNCED))),
-            Set.copyOf(values(page, REFUSING))));
+            Set.copyOf(values(page, REFUSING)),
+            Avoided.on(page)));
   }
 
   private static List<String> values(String page, String key) {

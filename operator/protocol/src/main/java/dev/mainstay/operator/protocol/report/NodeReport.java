@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,6 +177,12 @@ public record NodeReport(
       checkCodes = checkCodes == null ? Map.of() : Map.copyOf(checkCodes);
       down = down == null ? List.of() : List.copyOf(down);
     }
+
+    private LoadBalancer withDown(Collection<String> nodes) {
+      List<String> all = Stream.concat(down.stream(), nodes.stream()).distinct().sorted().toList();
+      int up = Math.max(0, backendsUp - (all.size() - down.size()));
+      return healthy ? new LoadBalancer(true, up, configHash, passes, checkCodes, all) : this;
+    }
   }
 
   /** {@code server}: the API server's URL in the node's kubelet.conf; empty if not readable. */
@@ -244,6 +251,27 @@ public record NodeReport(
 
   public NodeReport withBlockedPeers(List<IpAddress> peers) {
     return with(interfaces, woken, alsoAnswering, excluded, partialFailures, peers);
+  }
+
+  /** The report as if the API servers of these nodes failed their health checks. */
+  public NodeReport withBackendsDown(Collection<String> nodes) {
+    Map<String, LoadBalancer> changed = new TreeMap<>(loadBalancers);
+    changed.replaceAll((_, one) -> one.withDown(nodes));
+    return new NodeReport(
+        node,
+        vrrp,
+        config,
+        changed,
+        interfaces,
+        listening,
+        speaksVrrp,
+        kubelet,
+        woken,
+        alsoAnswering,
+        excluded,
+        drained,
+        partialFailures,
+        blockedPeers);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */

@@ -109,7 +109,7 @@ public final class CureRunner {
   }
 
   private boolean needed() {
-    return !closed && (own().open() || (alarmed && watch.get().repairs() != null));
+    return !closed && (own().open() || (alarmed && watch.get().repairsAll()));
   }
 
   private void run() {
@@ -194,7 +194,7 @@ public final class CureRunner {
     apiSeen |= with.apiReachable().getAsBoolean();
     MonitorConfig now = watch.get();
     RepairStatus repairs = now.repairs();
-    if (repairs == null) {
+    if (repairs == null || !now.repairsAll()) {
       return Optional.of("spec.actions.mode is not Repair");
     }
     if (!with.maintenance()) {

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.repair.io;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus;
@@ -36,11 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RepairController {
   private static final Logger LOG = LoggerFactory.getLogger(RepairController.class);
-  private static final ReadyNote DISABLED =
-      new ReadyNote(
-          EtcdReason.REPAIRS_DISABLED,
-          "spec.actions.mode is Repair, but Mainstay only recommends.",
-          "Upgrade the chart with maintenance.enabled=true.");
 
   private final boolean enabled;
   private final RepairClient etcd;
@@ -63,8 +59,9 @@ public final class RepairController {
   /** Reads and decides, but changes nothing. {@code guard}: its state in this reconcile. */
   public Step<RepairStatus> plan(EtcdTopology topology, @Nullable GuardStatus guard) {
     String name = topology.getMetadata().getName();
-    boolean wanted = topology.getSpec().wantsRepairs();
-    boolean allowed = wanted && enabled;
+    EtcdTopologySpec spec = topology.getSpec();
+    boolean wanted = spec.wantsAnyRepair();
+    boolean allowed = spec.wantsRepairs() && enabled;
     RepairStatus before =
         wanted
             ? etcd.journal().withEnded(name, MonitorConfig.repairStatus(topology))
@@ -85,6 +82,7 @@ public final class RepairController {
                             r.seen().pausedIf(topology.getSpec().paused()),
                             r.memory(),
                             allowed,
+                            spec.actions().moveSlowLeader() && enabled,
                             before,
                             uids,
                             guard,
@@ -95,7 +93,8 @@ public final class RepairController {
         decide.get().orElse(new RepairPlan(before, null, List.of(), List.of(), false));
     return new Step<>(
         wanted ? plan.status() : null,
-        Stream.concat(Stream.of(DISABLED).filter(_ -> wanted && !enabled), plan.notes().stream())
+        Stream.concat(
+                Stream.of(disabled(spec)).filter(_ -> wanted && !enabled), plan.notes().stream())
             .toList(),
         false,
         plan.soon() ? Step.SOON : null,
@@ -103,6 +102,15 @@ public final class RepairController {
           plan.ended().forEach(repair -> end(name, repair));
           Optional.ofNullable(plan.call()).ifPresent(call -> send(name, call, decide.get()));
         });
+  }
+
+  private static ReadyNote disabled(EtcdTopologySpec spec) {
+    return new ReadyNote(
+        EtcdReason.REPAIRS_DISABLED,
+        spec.wantsRepairs()
+            ? "spec.actions.mode is Repair, but Mainstay only recommends."
+            : "spec.actions.moveSlowLeader is true, but Mainstay may not change etcd.",
+        "Upgrade the chart with maintenance.enabled=true.");
   }
 
   private Map<String, String> uids(List<String> names) {

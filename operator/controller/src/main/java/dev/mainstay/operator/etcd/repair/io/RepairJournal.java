@@ -119,7 +119,7 @@ public final class RepairJournal {
    */
   private static void writeLine(KubernetesClient client, EtcdTopology topology, Repair repair) {
     EtcdTopologyStatus status = topology.getStatus();
-    if (status == null || !topology.getSpec().wantsRepairs()) {
+    if (status == null || !topology.getSpec().wantsAnyRepair()) {
       return;
     }
     var carrier = new EtcdTopology();

@@ -99,6 +99,7 @@ class CureTest {
           """
           CASE               | TEXT
           observe            | spec.actions.mode is not Repair
+          only-moves         | spec.actions.mode is not Repair
           no-rights          | maintenance.enabled
           paused             | spec.paused
           stop-file          | the replica on cp-3 has the stop file
@@ -320,6 +321,7 @@ class CureTest {
         etcd.tellsQuota = false;
         cluster.measuredQuota = 100 << 20;
       }
+      case "only-moves" -> cluster.onlyMoves = true;
       case "no-rights" -> {
         cluster.maintenance = false;
         CuringReplicas.NODES.forEach(cluster::restart);

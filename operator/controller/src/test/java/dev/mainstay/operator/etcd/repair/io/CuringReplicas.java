@@ -31,6 +31,7 @@ final class CuringReplicas {
       new ArrayList<>(etcd.localMembers(etcd.url(1), Duration.ZERO).members());
   @Nullable RepairStatus repairs = RepairStatus.EMPTY;
   boolean paused;
+  boolean onlyMoves;
   boolean maintenance = true;
   boolean apiReachable = true;
   int clusters = 1;
@@ -108,7 +109,8 @@ final class CuringReplicas {
         null,
         null,
         repairs,
-        NODES.stream().collect(Collectors.toMap(node -> node, node -> node)));
+        NODES.stream().collect(Collectors.toMap(node -> node, node -> node)),
+        onlyMoves);
   }
 
   private CureCalls calls(EtcdClient client) {

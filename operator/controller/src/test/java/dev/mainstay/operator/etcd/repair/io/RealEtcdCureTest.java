@@ -58,7 +58,8 @@ class RealEtcdCureTest {
                   null,
                   null,
                   RepairStatus.EMPTY,
-                  Map.of())));
+                  Map.of(),
+                  false)));
 
       // Then
       await()

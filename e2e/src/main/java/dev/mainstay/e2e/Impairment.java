@@ -1,6 +1,5 @@
-package dev.mainstay.e2e.support;
+package dev.mainstay.e2e;
 
-import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
@@ -30,7 +29,11 @@ public interface Impairment extends AutoCloseable {
 
   /** Delays each sync of each etcd member. */
   static Impairment slowDisks(KubeadmCluster cluster, Duration delay) {
-    List<LabNode> nodes = cluster.controlPlaneNodes();
+    return slowDisks(cluster, cluster.controlPlaneNodes(), delay);
+  }
+
+  /** The same on these nodes. */
+  static Impairment slowDisks(KubeadmCluster cluster, List<LabNode> nodes, Duration delay) {
     Impairment tracers =
         background(
             cluster,
