@@ -83,7 +83,8 @@ public record Disks(
     double own = slowestFirst.getFirst().getValue();
     double others = slowestFirst.get(1).getValue();
     if (others > SLOW_SYNC.toMillis()
-        || own <= Math.max(SLOW_SYNC.toMillis(), TIMES_SLOWER * others)) {
+        || own <= SLOW_SYNC.toMillis()
+        || own <= TIMES_SLOWER * others) {
       return null;
     }
     Instant since = suspect != null && suspect.member == member ? suspect.since : now;

@@ -106,6 +106,9 @@ record Heartbeats(List<Reading> readings, boolean missing, boolean complete) {
 
   private static boolean isComplete(List<Reading> period, Set<Long> peers, long leader) {
     Count count = Count.of(period, peers, leader);
+    if (count.connected < peers.size()) {
+      return false;
+    }
     // A connection that recovers delivers all that was queued, which could hide another one.
     double burst = 1.5 * rate(period.getFirst(), period.getLast());
     return count.fromEach == 0

@@ -85,6 +85,21 @@ class LinksTest {
   }
 
   @Test
+  void peerThatWasInactiveInThePeriodProvesNothing() {
+    // Given
+    SimulatedEtcd sim = cutOffForAMinute(3);
+    sim.links.stall(1, 2);
+    sim.links.refuse(1, 2);
+    sim.rounds(10);
+
+    // When
+    sim.links.heal();
+
+    // Then
+    assertThat(sim.rounds(4).faultToleranceNow()).hasValue(0);
+  }
+
+  @Test
   void leaderIsNeededUntilTheLinksAreConfirmed() {
     SimulatedEtcd sim = cutOffForAMinute(3);
 
