@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.handover;
 
+import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
@@ -10,6 +11,7 @@ import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandoverToKeepalived {
   private static final int LISTENING_MILLIS = 1000;
+
+  /**
+   * The node with the highest priority answers until keepalived has started. If another one won
+   * that election, the clients would move twice.
+   */
+  private static final int HEAD_START_MILLIS = 400;
 
   private final Machine machine;
   private final RunFolder files;
@@ -59,7 +67,14 @@ public final class HandoverToKeepalived {
     if (managed || answersArp(active) || answersArp(active)) {
       return true;
     }
-    executor.carryOut(AddressBridge.untilKeepalivedStarts(active));
+    List<Action> bridge = AddressBridge.untilKeepalivedStarts(active);
+    if (bridge.isEmpty()) {
+      machine.time().sleep(HEAD_START_MILLIS);
+      if (answersArp(active)) {
+        return true;
+      }
+    }
+    executor.carryOut(bridge);
     start("no node holds the virtual IP any more");
     return false;
   }

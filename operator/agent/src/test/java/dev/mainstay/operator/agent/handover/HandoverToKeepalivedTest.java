@@ -38,6 +38,21 @@ class HandoverToKeepalivedTest {
   }
 
   @Test
+  void lowerPriorityAsksOnceMoreAfterTheHighestHasHadAHeadStart() throws IOException {
+    // Given
+    keepalived(vrrp("192.0.2.100", "eth0", 85)).awaiting(2112).activate(run);
+    long before = node.millis();
+
+    // When
+    assertThat(wait.observe()).isFalse();
+
+    // Then
+    assertThat(node.millis() - before).isEqualTo(400);
+    assertThat(node.asked).as("questions by ARP").isEqualTo(3);
+    assertThat(run.resolve("free")).exists();
+  }
+
+  @Test
   void addressStaysWhileOtherProgramRunsOnAnyNode() {
     // Given
     node.listening.add("192.0.2.12:2112");
