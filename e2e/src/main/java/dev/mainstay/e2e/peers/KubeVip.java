@@ -62,33 +62,29 @@ public class KubeVip extends StaticPodPeer {
   protected Map<String, String> files(LabNode node) {
     String text = manifest;
     if (text == null) {
-      text = generated();
+      text = generated("pod");
       manifest = text;
     }
     return Map.of("/etc/kubernetes/manifests/kube-vip.yaml", text);
   }
 
-  private String generated() {
+  /** Returns the manifest of the static pod, with the default timing. */
+  public static String staticPod(KubeadmCluster cluster, String address) {
+    return new KubeVip(cluster, address, Lease.DEFAULT).generated("pod");
+  }
+
+  /** The same for a DaemonSet on the control-plane nodes. It needs the ServiceAccount kube-vip. */
+  public static String daemonSet(KubeadmCluster cluster, String address) {
+    return new KubeVip(cluster, address, Lease.DEFAULT).generated("daemonset --inCluster --taint");
+  }
+
+  private String generated(String kind) {
+    String arguments =
+        ("manifest %s --interface eth0 --address %s --controlplane --arp --leaderElection"
+                + " --leaseDuration %d --leaseRenewDuration %d --leaseRetry %d")
+            .formatted(kind, address(), lease.duration(), lease.renew(), lease.retry());
     ExecResult generator =
-        Images.run(
-            IMAGE,
-            Duration.ofSeconds(30),
-            List.of(),
-            "manifest",
-            "pod",
-            "--interface",
-            "eth0",
-            "--address",
-            address(),
-            "--controlplane",
-            "--arp",
-            "--leaderElection",
-            "--leaseDuration",
-            String.valueOf(lease.duration()),
-            "--leaseRenewDuration",
-            String.valueOf(lease.renew()),
-            "--leaseRetry",
-            String.valueOf(lease.retry()));
+        Images.run(IMAGE, Duration.ofSeconds(30), List.of(), arguments.split(" ", -1));
     String text = generator.stdout();
     // kube-vip's image is not available everywhere. Our image contains the same program.
     String ours = text.replaceAll("image: ghcr\\.io/kube-vip/kube-vip:\\S+", "image: " + IMAGE);

@@ -121,7 +121,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     this.allocations = new Allocations(dependencies.json(), dependencies.namespace());
     this.annotations =
         new UnknownAnnotations(
-            dependencies.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT);
+            dependencies.events(), Labels.SWITCHOVER, Labels.GIVE_UP, Labels.ADOPT, Labels.KEEP);
     this.dryRuns =
         new PodDryRuns(
             dependencies.client(),

@@ -39,8 +39,13 @@ public final class Labels {
   /** Set by users on the resource: the addresses, port and interfaces that clients may lose. */
   public static final String GIVE_UP = "mainstay.dev/give-up";
 
-  /** Set by users on the resource: virtual IPs that no kube-vip on their node manages. */
+  /**
+   * Set by users on the resource: virtual IPs that no kube-vip or keepalived on their node manages.
+   */
   public static final String ADOPT = "mainstay.dev/adopt";
+
+  /** Set by users on the resource: virtual IPs that stay on their node when it is deleted. */
+  public static final String KEEP = "mainstay.dev/keep";
 
   /** Set by users on an EtcdTopology: each new value asks for a backup. */
   public static final String BACKUP = "mainstay.dev/backup";

@@ -6,38 +6,16 @@ import dev.mainstay.e2e.bench.fault.NodeKill;
 import dev.mainstay.e2e.bench.fault.ProcessKill;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.lab.KubeadmCluster;
-import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.peers.KeepalivedFiles;
 import dev.mainstay.e2e.peers.StaticPodPeer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** keepalived and HAProxy as static pods, with the settings from kubeadm's documentation. */
 final class KubeadmDocument extends StaticPodPeer implements Competitor {
-  private static final String FOLDER = "/peers/kubeadm-document/";
+
   private static final int PORT = 8443;
-
-  /** Contains both daemons. */
-  static final String IMAGE = "mainstay/lab-kubeadm-document:dev";
-
-  /**
-   * Resources by their path on a node. The pods are last, so that their configuration already
-   * exists when they start.
-   */
-  private static final Map<String, String> PATHS = new LinkedHashMap<>();
-
-  static {
-    PATHS.put("/etc/keepalived/keepalived.conf", "keepalived.conf");
-    PATHS.put("/etc/keepalived/check_apiserver.sh", "check_apiserver.sh");
-    PATHS.put("/etc/haproxy/haproxy.cfg", "haproxy.cfg");
-    PATHS.put("/etc/kubernetes/manifests/haproxy.yaml", "haproxy.yaml");
-    PATHS.put("/etc/kubernetes/manifests/keepalived.yaml", "keepalived.yaml");
-  }
 
   KubeadmDocument(KubeadmCluster cluster, String address) {
     super(cluster, address);
@@ -50,55 +28,8 @@ final class KubeadmDocument extends StaticPodPeer implements Competitor {
 
   @Override
   protected Map<String, String> files(LabNode node) {
-    return files(cluster().controlPlaneNodes(), node, address());
-  }
-
-  /**
-   * Returns the content of each file by its path. Pure.
-   *
-   * @param nodes all nodes that can hold the address; the first one starts as master
-   */
-  static Map<String, String> files(List<LabNode> nodes, LabNode node, String address) {
-    boolean first = node.equals(nodes.getFirst());
-    String servers =
-        nodes.stream()
-            .map(n -> "    server %s %s:6443 check verify none".formatted(n.name(), n.address()))
-            .collect(Collectors.joining("\n"));
-    Map<String, String> values =
-        Map.of(
-            "STATE",
-            first ? "MASTER" : "BACKUP",
-            "PRIORITY",
-            first ? "101" : "100",
-            "ADDRESS",
-            address,
-            "PORT",
-            String.valueOf(PORT),
-            "SERVERS",
-            servers);
-    Map<String, String> files = new LinkedHashMap<>();
-    PATHS.forEach((path, resource) -> files.put(path, filled(read(resource), values)));
-    return files;
-  }
-
-  /** Replaces each {@code @NAME@} by its value. */
-  private static String filled(String text, Map<String, String> values) {
-    String filled = text;
-    for (Map.Entry<String, String> value : values.entrySet()) {
-      filled = filled.replace("@" + value.getKey() + "@", value.getValue());
-    }
-    return filled;
-  }
-
-  private static String read(String resource) {
-    try (InputStream in = KubeadmDocument.class.getResourceAsStream(FOLDER + resource)) {
-      if (in == null) {
-        throw new LabException("no resource " + FOLDER + resource);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new LabException("cannot read " + FOLDER + resource, e);
-    }
+    List<LabNode> nodes = cluster().controlPlaneNodes();
+    return KeepalivedFiles.of(nodes, node.equals(nodes.getFirst()), address(), PORT);
   }
 
   @Override

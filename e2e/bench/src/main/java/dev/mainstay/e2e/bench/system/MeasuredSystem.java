@@ -5,6 +5,7 @@ import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.lab.Families;
 import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.peers.KeepalivedFiles;
 import dev.mainstay.e2e.peers.KubeVip;
 import java.util.Arrays;
 import java.util.List;
@@ -63,7 +64,7 @@ public enum MeasuredSystem {
           Mainstay.IMAGES;
       case MAINSTAY_KUBE_VIP, MAINSTAY_BGP -> List.of(Mainstay.IMAGE, KubeVip.IMAGE);
       case KUBE_VIP_DEFAULT, KUBE_VIP_TUNED -> List.of(KubeVip.IMAGE);
-      case KUBEADM_DOCUMENT -> List.of(KubeadmDocument.IMAGE);
+      case KUBEADM_DOCUMENT -> List.of(KeepalivedFiles.IMAGE);
     };
   }
 

@@ -3,6 +3,7 @@ package dev.mainstay.e2e.bench.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.peers.KeepalivedFiles;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,8 +17,8 @@ class KubeadmDocumentTest {
   @Test
   void fillsPlaceholdersAndStartsFirstNodeAsMaster() {
     // When
-    Map<String, String> first = KubeadmDocument.files(NODES, NODES.getFirst(), "172.30.0.103");
-    Map<String, String> second = KubeadmDocument.files(NODES, NODES.getLast(), "172.30.0.103");
+    Map<String, String> first = KeepalivedFiles.of(NODES, true, "172.30.0.103", 8443);
+    Map<String, String> second = KeepalivedFiles.of(NODES, false, "172.30.0.103", 8443);
 
     // Then
     assertThat(first).hasSize(5);

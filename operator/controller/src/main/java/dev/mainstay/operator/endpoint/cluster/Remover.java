@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.DeletionPolicy;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.endpoint.facts.Timer;
+import dev.mainstay.operator.endpoint.gate.Consent;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.endpoint.rollout.Removal;
@@ -127,11 +128,10 @@ public record Remover(
     }
     if (!kept(snapshot).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
-          ("Removing: waiting, because ConfigMap %s names virtual IP %s, and %s would"
+          ("Removing: waiting, because %s names virtual IP %s, and %s would"
                   + " remove that address. Set spec.deletionPolicy to Orphan, or point the"
                   + " cluster at another server first.")
-              .formatted(
-                  NamedServer.KUBEADM, IpAddress.join(", ", kept(snapshot)), running.name()));
+              .formatted(keeper(snapshot), IpAddress.join(", ", kept(snapshot)), running.name()));
     }
     Removal.State state = state(snapshot, age);
     Removal.Action action = Removal.next(state);
@@ -172,13 +172,27 @@ public record Remover(
     nodes.forEach(node -> applier.nudge(snapshot, node));
   }
 
-  /** Virtual IPs that stay on their node, because the cluster would lose its API without them. */
+  /**
+   * Virtual IPs that stay on their node, because the cluster would lose its API without them, or
+   * the user asks for it.
+   */
   private static Set<IpAddress> kept(Snapshot snapshot) {
     // An edit that was held back has removed an address from the spec only.
     Set<IpAddress> addresses = new TreeSet<>(snapshot.addresses());
     addresses.addAll(snapshot.planes().own().addresses());
-    return ClusterUse.named(
-        addresses, snapshot.cluster().servers(), snapshot.findings().resolved());
+    Set<IpAddress> named =
+        ClusterUse.named(addresses, snapshot.cluster().servers(), snapshot.findings().resolved());
+    Consent wish = Consent.of(snapshot, Labels.KEEP);
+    addresses.removeIf(address -> !named.contains(address) && !wish.covers(address.toString()));
+    return addresses;
+  }
+
+  private static String keeper(Snapshot snapshot) {
+    return "ConfigMap "
+        + NamedServer.KUBEADM
+        + (Consent.of(snapshot, Labels.KEEP).values().isEmpty()
+            ? ""
+            : " or the annotation " + Labels.KEEP);
   }
 
   private void release(Snapshot snapshot, RemovalMemory memory, Set<String> unconfirmed) {
@@ -190,12 +204,12 @@ public record Remover(
           endpoint,
           EndpointReason.ADDRESS_KEPT,
           ("Data plane removed. Virtual IP %s stays on node %s as an ordinary address, because"
-                  + " ConfigMap %s names it; that node's API server answers there. A reboot of the"
+                  + " %s names it; that node's API server answers there. A reboot of the"
                   + " node removes it.")
               .formatted(
                   IpAddress.join(", ", kept),
                   Objects.requireNonNullElse(memory.lastHolder, "that had it last"),
-                  NamedServer.KUBEADM));
+                  keeper(snapshot)));
     } else if (unconfirmed.isEmpty()) {
       events.normal(
           endpoint,

@@ -12,7 +12,6 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
 import dev.mainstay.operator.status.Verdict.Hold;
 import dev.mainstay.operator.status.Verdict.Reject;
-import dev.mainstay.operator.vrrp.rollout.Adoption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +19,12 @@ import java.util.TreeSet;
 
 /** Checks with the network and the kubelets whether the virtual IPs may be used. Pure. */
 public final class AddressConflicts {
+  /**
+   * Stopping the program first would take the API away, perhaps from the kubelets that Mainstay
+   * needs.
+   */
+  static final String MIGRATE = "leave it running, and follow docs/from-keepalived.md";
+
   private AddressConflicts() {}
 
   /**
@@ -103,9 +108,9 @@ public final class AddressConflicts {
         return new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %s: %s is in use on the network already%s, and not by"
-                    + " this resource. Remove it there (ip addr del, a kube-vip or keepalived of"
-                    + " your own, a DHCP lease), or choose a free address; the check is repeated"
-                    + " every few seconds.")
+                    + " this resource. If that machine serves your API, "
+                    + MIGRATE
+                    + ". Otherwise choose a free address; the check is repeated every few seconds.")
                 .formatted(
                     snapshot.name(),
                     field(snapshot, address),
@@ -125,7 +130,9 @@ public final class AddressConflicts {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is on node %s, but also on another machine, with hardware"
-                  + " address %s. Remove it there; the check is repeated every few seconds.")
+                  + " address %s. If that machine serves your API, "
+                  + MIGRATE
+                  + ". Otherwise remove the address there; the check is repeated every few seconds.")
               .formatted(
                   snapshot.name(), field(snapshot, address), String.join(", ", nodes), other));
     }
@@ -135,19 +142,25 @@ public final class AddressConflicts {
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived already runs for the"
                   + " other virtual IPs, so it cannot wait until kube-vip stops. Give this address a"
-                  + " ControlPlaneEndpoint of its own, or stop kube-vip on all nodes.")
+                  + " ControlPlaneEndpoint of its own: docs/from-kube-vip.md.")
               .formatted(snapshot.name(), field(snapshot, address), kubeVip));
     }
     Set<String> managed = new TreeSet<>(nodes);
     managed.retainAll(snapshot.former().keepalived());
-    return managed.isEmpty()
+    Consent consent = Consent.of(snapshot, Labels.ADOPT);
+    return managed.isEmpty() || consent.covers(address.toString())
         ? noUnknownKubeVip(snapshot, address)
         : new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
-                    + " Mainstay's manages it. Stop that on all nodes, on %3$s last: systemctl disable"
-                    + " --now keepalived. Mainstay then takes over the address automatically.")
-                .formatted(snapshot.name(), field(snapshot, address), String.join(", ", managed)));
+                    + " Mainstay's manages it. If it serves your API, "
+                    + MIGRATE
+                    + ". If it manages only other addresses: %4$s")
+                .formatted(
+                    snapshot.name(),
+                    field(snapshot, address),
+                    String.join(", ", managed),
+                    consent.command(address.toString())));
   }
 
   /**
@@ -173,16 +186,15 @@ public final class AddressConflicts {
                     ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a program listens on"
                             + " kube-vip's port %4$d, and Lease kube-system/plndr-cp-lock does not"
                             + " name that node. If a kube-vip with another Lease manages the"
-                            + " address, stop it on all nodes, on %3$s last, and add the address"
-                            + " there at once with %6$s; Mainstay then takes it over. If"
-                            + " no kube-vip manages it: %5$s")
+                            + " address, "
+                            + MIGRATE
+                            + ", whose steps also fit kube-vip. If no kube-vip manages it: %5$s")
                         .formatted(
                             snapshot.name(),
                             field(snapshot, address),
                             node.name(),
                             FormerOwners.KUBE_VIP_PORT,
-                            consent.command(address.toString()),
-                            Adoption.command(address))))
+                            consent.command(address.toString()))))
         .orElse(new Allow());
   }
 

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
  * An annotation with which the user overrules a check. It lists values and is no switch, so that a
  * forgotten one does not let the next mistake through.
  */
-record Consent(String endpoint, String annotation, List<String> values) {
+public record Consent(String endpoint, String annotation, List<String> values) {
   private static final int MOST = 16;
 
   /** Keeps only words that are safe in the shell, because {@link #command} repeats them. */
-  static Consent of(Snapshot snapshot, String annotation) {
+  public static Consent of(Snapshot snapshot, String annotation) {
     return new Consent(
         snapshot.name(),
         annotation,
@@ -30,7 +30,7 @@ record Consent(String endpoint, String annotation, List<String> values) {
             .toList());
   }
 
-  boolean covers(String value) {
+  public boolean covers(String value) {
     return values.contains(value);
   }
 

@@ -77,10 +77,14 @@ public final class PortPolicy {
           && agent.get().listening().contains(snapshot.spec().port())) {
         return new Reject(
             EndpointReason.PORT_IN_USE,
-            "%s: spec.port %d is in use by another program on node %s. Choose another port, for"
-                    .formatted(
-                        EndpointPolicy.subject(snapshot), snapshot.spec().port(), node.name())
-                + " example %d, or stop that program.".formatted(freePort(snapshot)));
+            ("%s: spec.port %d is in use by another program on node %s. If that serves your API, %s."
+                    + " Choose another port otherwise, for example %d.")
+                .formatted(
+                    EndpointPolicy.subject(snapshot),
+                    snapshot.spec().port(),
+                    node.name(),
+                    AddressConflicts.MIGRATE,
+                    freePort(snapshot)));
       }
     }
     return new Allow();

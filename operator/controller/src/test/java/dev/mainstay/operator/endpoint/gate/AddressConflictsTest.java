@@ -132,6 +132,22 @@ class AddressConflictsTest {
     assertThat(text(verdict)).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.7, 'leave it running, and follow docs/from-keepalived.md'",
+    "192.0.2.100, Allow"
+  })
+  void keepalivedOfOtherAddressesCanBeOverruled(String adopt, String expected) {
+    // Given
+    var former = new FormerOwners(Map.of(VIP, Map.of("cp-1", "1")), null, Set.of("cp-1"), Set.of());
+
+    // When
+    Verdict verdict = verdict(inUseBy("1").annotation(Labels.ADOPT, adopt).former(former));
+
+    // Then
+    assertThat(verdict.toString()).contains(expected);
+  }
+
   /** A keepalived that runs takes every address of its text at once. */
   @ParameterizedTest
   @CsvSource({"BACKUP, Reject AddressInUse", "INIT, Allow"})
