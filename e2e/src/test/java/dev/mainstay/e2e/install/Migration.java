@@ -26,14 +26,17 @@ record Migration(KubeadmCluster cluster, String name, List<String> addresses, in
   static final String IN = "from-keepalived.md";
   static final String BACK = "leave.md";
 
-  /** Starts the old daemons as static pods. The first machine has the highest priority. */
+  /**
+   * Starts the old daemons as static pods. The first machine has the highest priority. People write
+   * the address with and without a prefix length, so the setups differ in that.
+   */
   void startDaemons(List<LabNode> machines, boolean haproxy) {
     for (LabNode machine : machines) {
       Map<String, String> files =
           KeepalivedFiles.of(
               cluster.controlPlaneNodes(),
               machine.equals(machines.getFirst()),
-              String.join("\n", addresses),
+              String.join("\n", addresses) + (haproxy ? "/24" : ""),
               port);
       files.forEach(
           (path, text) -> {

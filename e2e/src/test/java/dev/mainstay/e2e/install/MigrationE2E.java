@@ -279,11 +279,18 @@ class MigrationE2E {
         "back to " + pods.replace("haproxy ", "HAProxy and "),
         () -> {
           migration.run(holder, IN, "Forward the port");
-          migration.run(holder, BACK, "Remove the endpoint");
+          migration.run(holder, BACK, "Remove the endpoint", "Make room on the interface");
           migration.shell(holder, migration.block(BACK, START).replace("haproxy keepalived", pods));
           migration.shell(holder, "timeout 120 sh -c \"until " + holds + "; do sleep 1; done\"");
           migration.run(holder, BACK, "Let the other program serve");
         });
+    assertThat(
+            cluster
+                .exec(holder, "ip", "-o", "address", "show", "to", migration.addresses().getFirst())
+                .stdout()
+                .lines())
+        .as("copies of the address")
+        .hasSize(1);
   }
 
   private static void stopOnWorker(LabNode machine) {
