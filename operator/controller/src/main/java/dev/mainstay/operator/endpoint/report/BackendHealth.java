@@ -210,7 +210,7 @@ final class BackendHealth {
         ("Node %s holds a virtual IP, and reaches %d of %d API servers%s."
                 + " The last health checks of another node reached all. The holder is the first"
                 + " to notice a server that has stopped. If this persists for a minute, check"
-                + " the network from %s to them.")
+                + " the network from %s to them, and the EtcdTopology.")
             .formatted(node, report.backendsUp(), up, down, node));
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The fault tolerance and the members change after two equal rounds. A better state is published
  * after two rounds, a worse one after the hold time. A second cluster id is published at once.
- * Healthy ends as soon as a voter is published as missing.
+ * Healthy ends as soon as a voter is published as missing or slow.
  */
 public final class TopologyFold {
   private static final int HISTORY = 20;
@@ -63,7 +63,10 @@ public final class TopologyFold {
     boolean urgent = raw == State.SplitBrain || concerns.contains(Concern.CORRUPT);
     boolean unfounded = blind && statesQuorum(before.state());
     Settled settled = settle(before, raw, urgent || unfounded, now, rules);
-    if (settled.state == State.Healthy && someVotersAreMissing(tracks.values())) {
+    boolean missing = someVotersAreMissing(tracks.values());
+    boolean atRiskTwice = raw == State.AtRisk && before.raw() == raw;
+    if ((settled.state == State.Healthy && (missing || disks.slow() != null))
+        || (settled.state == State.Degraded && missing && atRiskTwice)) {
       // If the quorum is lost during the hold time, the resource would keep Healthy beside 2/3.
       Instant since = settled.pendingSince == null ? now : settled.pendingSince;
       settled =

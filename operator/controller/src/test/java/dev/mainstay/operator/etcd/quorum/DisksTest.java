@@ -82,6 +82,14 @@ class DisksTest {
   }
 
   @Test
+  void degradedDoesNotStayBesideAMissingVoter() {
+    sim.disks.take(3, 400, 3);
+    sim.rounds(15);
+
+    assertThat(sim.set(1, Fate.HIDDEN).rounds(2).state()).isEqualTo(State.AtRisk);
+  }
+
+  @Test
   void secondSlowMemberEndsTheFindingAtOnce() {
     sim.disks.take(400, 3, 3);
     assertThat(namedIn(15)).isNotEmpty();
@@ -96,6 +104,9 @@ class DisksTest {
     for (int i = 0; i < rounds; i++) {
       TopologyView view = sim.round(2);
       view.disks().member(view.latest()).map(Finding::title).ifPresent(named::add);
+      assertThat(view.disks().slow() == null || view.state() != State.Healthy)
+          .as("not Healthy beside a slow member")
+          .isTrue();
     }
     return named;
   }
