@@ -95,8 +95,7 @@ public enum Preset {
   /** A profile only sets VRRP timers. If no address moves, measuring one profile is enough. */
   private static int failover(RowKey key) {
     if (key.scenario().onlyWithClients()
-        || key.scenario().partial().isPresent()
-        || key.scenario() == Scenario.SLOW_LEADER
+        || key.scenario().nodeHalfWorks()
         || key.system().onlyWithClients()
         || (key.system() == MeasuredSystem.MAINSTAY_FAST && !key.scenario().dependsOnProfile())) {
       return 0;
@@ -128,7 +127,7 @@ public enum Preset {
   }
 
   private static int partialFailures(RowKey key) {
-    if (key.scenario().partial().isPresent() || key.scenario() == Scenario.SLOW_LEADER) {
+    if (key.scenario().nodeHalfWorks()) {
       return key.system().competitor() ? 1 : 3;
     }
     return key.equals(PartialFailuresSection.POWER_LOSS) ? 3 : 0;

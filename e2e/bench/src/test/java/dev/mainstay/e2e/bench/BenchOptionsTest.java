@@ -56,7 +56,7 @@ class BenchOptionsTest {
     // Then
     assertThat(RowKey.all())
         .filteredOn(key -> !runs.containsKey(key) && !key.scenario().onlyWithClients())
-        .filteredOn(key -> !key.system().onlyWithClients() && key.scenario().partial().isEmpty())
+        .filteredOn(key -> !key.system().onlyWithClients() && !key.scenario().nodeHalfWorks())
         .containsExactlyInAnyOrder(
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.API_SERVER_KILL),
             new RowKey(MeasuredSystem.MAINSTAY_FAST, Scenario.HAPROXY_KILL),

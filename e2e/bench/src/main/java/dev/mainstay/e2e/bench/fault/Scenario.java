@@ -75,6 +75,11 @@ public enum Scenario {
         .findFirst();
   }
 
+  /** Whether it belongs to {@code make bench-partial-failures} alone. */
+  public boolean nodeHalfWorks() {
+    return partial().isPresent() || this == SLOW_LEADER;
+  }
+
   /** Whether it is in the table of real clients. */
   public boolean withClients() {
     return this == NODE_KILL || this == SWITCHOVER || this == OTHER_NODE_KILL || this == ETCD_STOP;
