@@ -13,9 +13,11 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.lab.RequiresDocker;
+import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KeepalivedFiles;
 import dev.mainstay.e2e.peers.KubeVip;
 import dev.mainstay.e2e.support.SharedCluster;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -182,6 +184,8 @@ class MigrationE2E {
     apart.run(first, IN, "Write the resources");
     LabNode holder = apart.awaitHolder(machines.subList(0, 1));
     LabNode bridge = nodes.getLast();
+    // A new holder announces its address again after five seconds. A user's has held it for longer.
+    Waiting.sleep(Duration.ofSeconds(8));
 
     // When, Then
     moveIn(
