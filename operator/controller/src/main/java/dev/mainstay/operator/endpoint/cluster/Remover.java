@@ -129,9 +129,15 @@ public record Remover(
     if (!kept(snapshot).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
           ("Removing: waiting, because %s names virtual IP %s, and %s would"
-                  + " remove that address. Set spec.deletionPolicy to Orphan, or point the"
-                  + " cluster at another server first.")
-              .formatted(keeper(snapshot), IpAddress.join(", ", kept(snapshot)), running.name()));
+                  + " remove that address. Set spec.deletionPolicy to Orphan, or first make"
+                  + " sure that nothing names the address: point the cluster at another server, and"
+                  + " run kubectl annotate cpep %s %s-")
+              .formatted(
+                  keeper(snapshot),
+                  IpAddress.join(", ", kept(snapshot)),
+                  running.name(),
+                  snapshot.name(),
+                  Labels.KEEP));
     }
     Removal.State state = state(snapshot, age);
     Removal.Action action = Removal.next(state);
