@@ -202,6 +202,27 @@ class MigrationE2E {
 
   @Test
   @Order(5)
+  void movesInFromAKubeVipWithAnotherLease() {
+    // Given
+    String address = cluster.virtualIp(5);
+    var other = new Migration(cluster, "other", List.of(address), 6443);
+    String manifest = KubeVip.staticPod(cluster, address).replace("plndr-cp-lock", "other");
+    nodes.forEach(node -> cluster.write(node, "/etc/kubernetes/manifests/kube-vip.yaml", manifest));
+    other.run(first, IN, "Write the resources");
+    LabNode bridge = other.awaitHolder(nodes);
+    String stop = other.block(IN, STOP).replace("keepalived haproxy", "kube-vip");
+
+    // When, Then
+    moveIn(
+        other,
+        "from kube-vip with another Lease",
+        bridge,
+        () -> holderLast(bridge).forEach(node -> other.shell(node, stop)));
+    delete(other);
+  }
+
+  @Test
+  @Order(6)
   void movesInFromKubeVipsDaemonSetAndBackToKubeVip() {
     // Given
     String address = cluster.virtualIp(4);
@@ -233,7 +254,7 @@ class MigrationE2E {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void movesBackToKeepalivedAndLeavesNothingInTheCluster() {
     // Given
     LabNode holder = mainstay.holder();
