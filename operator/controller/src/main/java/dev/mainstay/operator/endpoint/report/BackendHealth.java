@@ -1,5 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.ServedCertificate;
@@ -81,7 +82,7 @@ final class BackendHealth {
           .orElseGet(() -> allAnswer(reports.values(), path, layout));
     }
     List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
-    if (forbidden.compareTo(STARTING) >= 0
+    if ((forbidden.compareTo(STARTING) >= 0 || isReportedAsForbidden(snapshot))
         && !forbidding.isEmpty()
         && forbidding.containsAll(snapshot.backendsDown())) {
       return forbidden(forbidding, path);
@@ -112,6 +113,15 @@ final class BackendHealth {
         "%d of %d API servers answer the health check GET %s%s."
             .formatted(
                 up, snapshot.backends(), path, away(plan, Set.copyOf(snapshot.backendsDown()))));
+  }
+
+  /** A new leader of the operator has not seen when the refusals began. */
+  private static boolean isReportedAsForbidden(Snapshot snapshot) {
+    ControlPlaneEndpointStatus status = snapshot.status();
+    return status != null
+        && status.conditions() != null
+        && status.conditions().stream()
+            .anyMatch(c -> EndpointReason.HEALTH_CHECK_FORBIDDEN.text().equals(c.reason()));
   }
 
   /** Then one node's list of the servers that are down would blame the wrong ones. */

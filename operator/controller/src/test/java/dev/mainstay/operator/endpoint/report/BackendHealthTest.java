@@ -3,6 +3,8 @@ package dev.mainstay.operator.endpoint.report;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
@@ -49,6 +51,17 @@ class BackendHealthTest {
     // Then
     assertThat(line).extracting(Line::truth, Line::reason).containsExactly(truth, reason);
     assertThat(line.message()).contains(message);
+  }
+
+  @Test
+  void newLeaderKeepsTheReasonOfALastingRefusal() {
+    forbidden = Duration.ZERO;
+    seen.status(
+        EndpointSamples.status(
+            null, new Condition("BackendsHealthy", "False", "HealthCheckForbidden", "", 1, "")));
+
+    assertThat(health(report("200 403 200", "200 403 200")).reason())
+        .isEqualTo(EndpointReason.HEALTH_CHECK_FORBIDDEN);
   }
 
   @Test
