@@ -230,6 +230,13 @@ public final class Mainstay {
         .orThrow("patch cpep " + name);
   }
 
+  /** Merges fields, in JSON or YAML, into the spec of the EtcdTopology "main". */
+  public void changeTopology(String spec) {
+    cluster
+        .kubectl("patch", "etcdtopo", MAIN, "--type=merge", "-p", "spec: " + spec)
+        .orThrow("patch etcdtopo " + MAIN);
+  }
+
   /** Replaces the virtual IPs of the ControlPlaneEndpoint "main". Does not wait. */
   public void setVirtualIps(String... addresses) {
     change(

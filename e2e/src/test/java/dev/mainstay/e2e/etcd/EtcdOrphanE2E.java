@@ -40,15 +40,7 @@ class EtcdOrphanE2E {
   }
 
   private void mode(String mode) {
-    cluster
-        .kubectl(
-            "patch",
-            "etcdtopo",
-            "main",
-            "--type=merge",
-            "-p",
-            "{\"spec\":{\"actions\":{\"mode\":\"%s\"}}}".formatted(mode))
-        .orThrow("patch of actions.mode");
+    mainstay.changeTopology("{actions: {mode: " + mode + "}}");
   }
 
   @Test

@@ -113,14 +113,6 @@ class SlowMemberE2E {
   }
 
   private static void moveSlowLeader(boolean on) {
-    cluster
-        .kubectl(
-            "patch",
-            "etcdtopo",
-            "main",
-            "--type=merge",
-            "-p",
-            "{\"spec\":{\"actions\":{\"moveSlowLeader\":" + on + "}}}")
-        .orThrow("patch etcdtopo");
+    mainstay.changeTopology("{actions: {moveSlowLeader: " + on + "}}");
   }
 }

@@ -246,7 +246,7 @@ class OperatorUpgradeE2E {
       Guide.awaitProduction(cluster);
       mainstay.replicas().awaitRolledOut();
     }
-    patchTopology("{actions: {mode: Repair}, disruption: {guard: true}}");
+    mainstay.changeTopology("{actions: {mode: Repair}, disruption: {guard: true}}");
     var guard = new DrainGuard(mainstay);
     guard.awaitIdle();
     mainstay.awaitEtcd("the status has repairs", LONG, status -> status.has("repairs"));
@@ -265,7 +265,7 @@ class OperatorUpgradeE2E {
     rollOut(previous.image(), OperatorUpgradeE2E::goBack);
 
     // Then the previous operator reads the EtcdTopology, and the guards are gone
-    patchTopology("{actions: {mode: Observe}}");
+    mainstay.changeTopology("{actions: {mode: Observe}}");
     long generation = mainstay.topology().getMetadata().getGeneration();
     mainstay.awaitEtcd(
         "the edit is observed", LONG, s -> s.path("observedGeneration").asLong() == generation);
@@ -289,12 +289,6 @@ class OperatorUpgradeE2E {
     var guide = new Guide("upgrade.md", cluster);
     var _ = guide.run(guide.block("Before you roll back"), cluster.liveControlPlaneNode());
     var _ = previous.install(cluster);
-  }
-
-  private static void patchTopology(String spec) {
-    cluster
-        .kubectl("patch", "etcdtopo/main", "--type=merge", "-p", "spec: " + spec)
-        .orThrow("patch the EtcdTopology");
   }
 
   /** Asserts that no request fails while all pods change to this image. */

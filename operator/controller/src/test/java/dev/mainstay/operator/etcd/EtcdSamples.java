@@ -96,10 +96,24 @@ public final class EtcdSamples {
       boolean api,
       List<URI> urls,
       Layout layout,
-      int election) {
+      int election,
+      boolean backupRuns) {
     return new EtcdTargets(
-        "main", 2379, nodes, api, 1, urls, Map.of(), 0, false, false, others, layout, election,
-        List.of(), false);
+        "main",
+        2379,
+        nodes,
+        api,
+        1,
+        urls,
+        Map.of(),
+        0,
+        false,
+        false,
+        others,
+        layout,
+        election,
+        List.of(),
+        backupRuns);
   }
 
   /** Probes an external etcd each second, and expects no fault tolerance of it. */

@@ -188,13 +188,7 @@ final class EtcdMonitor {
   private EtcdFacts facts(EtcdObservation seen, Instant at) {
     MonitorConfig now = watch;
     return new EtcdFacts(
-        at,
-        seen,
-        targets(),
-        Set.copyOf(now.cordoned()),
-        now.paused(),
-        now.times().hold(),
-        now.targets().backupRuns());
+        at, seen, targets(), Set.copyOf(now.cordoned()), now.paused(), now.times().hold());
   }
 
   /** Takes over new settings. Returns false if a new prober is needed for them. */

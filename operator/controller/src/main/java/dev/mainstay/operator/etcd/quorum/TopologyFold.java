@@ -62,18 +62,8 @@ public final class TopologyFold {
     // No hold time here: corrupted data and a split cluster get worse with every minute.
     boolean urgent = raw == State.SplitBrain || concerns.contains(Concern.CORRUPT);
     boolean unfounded = blind && statesQuorum(before.state());
-    Settled settled = settle(before, raw, urgent || unfounded, now, rules);
-    boolean missing = someVotersAreMissing(tracks.values());
-    boolean atRiskTwice = raw == State.AtRisk && before.raw() == raw;
-    if ((settled.state == State.Healthy && (missing || disks.slow() != null))
-        || (settled.state == State.Degraded && missing && atRiskTwice)) {
-      // If the quorum is lost during the hold time, the resource would keep Healthy beside 2/3.
-      Instant since = settled.pendingSince == null ? now : settled.pendingSince;
-      settled =
-          raw == State.AtRisk
-              ? new Settled(raw, since, null)
-              : new Settled(State.Degraded, since, since);
-    }
+    Settled settled =
+        settle(before, raw, urgent || unfounded, flaw(tracks.values(), disks), now, rules);
     return new TopologyView(
         firstRound,
         now,
@@ -97,11 +87,21 @@ public final class TopologyFold {
         rules.hold());
   }
 
+  /** What is published about some voters. */
+  private enum Flaw {
+    NONE,
+    SLOW,
+    MISSING
+  }
+
   /** In an election all are missing, and that must raise no alarm. */
-  private static boolean someVotersAreMissing(Collection<MemberTrack> tracks) {
+  private static Flaw flaw(Collection<MemberTrack> tracks, Disks disks) {
     List<Finding> voters =
         tracks.stream().map(MemberTrack::published).filter(f -> !f.member().learner()).toList();
-    return voters.stream().anyMatch(Finding::good) && !voters.stream().allMatch(Finding::good);
+    if (voters.stream().anyMatch(Finding::good) && !voters.stream().allMatch(Finding::good)) {
+      return Flaw.MISSING;
+    }
+    return disks.slow() == null ? Flaw.NONE : Flaw.SLOW;
   }
 
   private static Map<Long, Instant> leaderless(TopologyView before, Round round) {
@@ -169,8 +169,9 @@ public final class TopologyFold {
   private record Settled(State state, @Nullable Instant since, @Nullable Instant pendingSince) {}
 
   private static Settled settle(
-      TopologyView before, State raw, boolean atOnce, Instant now, Rules rules) {
-    boolean twice = raw == before.raw() && before.time() != null;
+      TopologyView before, State found, boolean atOnce, Flaw flaw, Instant now, Rules rules) {
+    boolean twice = found == before.raw() && before.time() != null;
+    State raw = found == State.Healthy && flaw != Flaw.NONE ? State.Degraded : found;
     if (raw == before.state()) {
       // One good round between bad ones does not restart the hold time.
       Instant since = before.stateSince() == null ? now : before.stateSince();
@@ -178,8 +179,14 @@ public final class TopologyFold {
     }
     Instant pending = before.pendingSince() == null ? now : before.pendingSince();
     boolean due = twice && MemberTrack.heldFor(pending, now, hold(before.state(), raw, rules));
-    return due || atOnce
-        ? new Settled(raw, pending, null)
+    // If the quorum is lost during the hold time, the resource would keep Healthy beside 2/3.
+    boolean healthyEnds = before.state() == State.Healthy && flaw != Flaw.NONE;
+    boolean degradedEnds = before.state() == State.Degraded && flaw == Flaw.MISSING && twice;
+    if (due || atOnce || (raw == State.AtRisk && (healthyEnds || degradedEnds))) {
+      return new Settled(raw, pending, null);
+    }
+    return healthyEnds
+        ? new Settled(State.Degraded, pending, pending)
         : new Settled(before.state(), before.stateSince(), pending);
   }
 

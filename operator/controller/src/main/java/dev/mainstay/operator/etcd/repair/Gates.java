@@ -198,7 +198,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
       case AskableMember -> unsafeVersion().orElse(noExecutor());
       case NoBackupRunning ->
           when(
-              seen.backupRuns(),
+              seen.targets().backupRuns(),
               "a backup is being taken, and the member would be unresponsive until it completes.");
       case OneAtATime -> null; // the planner checks this gate, because it knows the other actions
     };

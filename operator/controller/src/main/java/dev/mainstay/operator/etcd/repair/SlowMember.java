@@ -54,7 +54,7 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
     return facts.mayMoveSlowLeader()
         && leads()
         && disks().confirmed().isPresent()
-        && !seen.backupRuns()
+        && !seen.targets().backupRuns()
         && (facts.guard() == null || facts.guard().permit() == null)
         && stopped(facts).isEmpty();
   }

@@ -25,14 +25,13 @@ public record EtcdFacts(
     EtcdTargets targets,
     Set<String> cordoned,
     boolean paused,
-    Duration fresh,
-    boolean backupRuns) {
+    Duration fresh) {
   public EtcdFacts {
     cordoned = Set.copyOf(cordoned);
   }
 
   public EtcdFacts pausedIf(boolean also) {
-    return new EtcdFacts(now, seen, targets, cordoned, paused || also, fresh, backupRuns);
+    return new EtcdFacts(now, seen, targets, cordoned, paused || also, fresh);
   }
 
   public TopologyView view() {

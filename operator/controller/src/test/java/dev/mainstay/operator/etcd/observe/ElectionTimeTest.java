@@ -75,7 +75,7 @@ class ElectionTimeTest {
 
   private static Rules rules(Layout layout, boolean external, int election, int interval) {
     List<URI> endpoints = external ? List.of(URI.create("https://192.0.2.1:2379")) : List.of();
-    return EtcdSamples.targets(List.of(), List.of(), true, endpoints, Layout.OTHER, election)
+    return EtcdSamples.targets(List.of(), List.of(), true, endpoints, Layout.OTHER, election, false)
         .seenWith(true, layout)
         .rules(ProbeTimes.every(Duration.ofSeconds(interval)).hold());
   }

@@ -176,7 +176,7 @@ public final class SimulatedRounds {
         others.add(EtcdSamples.node("worker-" + i, host(i), true));
       }
     }
-    return EtcdSamples.targets(nodes, others, apiReachable, endpoints, layout, 0);
+    return EtcdSamples.targets(nodes, others, apiReachable, endpoints, layout, 0, backupRuns);
   }
 
   public Rounds rounds() {
@@ -240,7 +240,7 @@ public final class SimulatedRounds {
     if (seen == null) {
       throw new IllegalStateException("no round yet");
     }
-    return new EtcdFacts(now.plus(age), seen, targets(), cordoned, paused, fresh, backupRuns);
+    return new EtcdFacts(now.plus(age), seen, targets(), cordoned, paused, fresh);
   }
 
   private Answer answer(int i) {

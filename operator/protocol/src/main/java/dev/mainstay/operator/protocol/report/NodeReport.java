@@ -257,30 +257,24 @@ public record NodeReport(
   public NodeReport withBackendsDown(Collection<String> nodes) {
     Map<String, LoadBalancer> changed = new TreeMap<>(loadBalancers);
     changed.replaceAll((_, one) -> one.withDown(nodes));
-    return new NodeReport(
-        node,
-        vrrp,
-        config,
-        changed,
-        interfaces,
-        listening,
-        speaksVrrp,
-        kubelet,
-        woken,
-        alsoAnswering,
-        excluded,
-        drained,
-        partialFailures,
-        blockedPeers);
+    return withServers(vrrp, changed, drained);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
   public NodeReport withDrained(Collection<String> nodes, boolean withdrawn) {
+    return withServers(
+        withdrawn ? vrrp.stream().map(Vrrp::withdrawn).toList() : vrrp,
+        loadBalancers,
+        List.copyOf(nodes));
+  }
+
+  private NodeReport withServers(
+      List<Vrrp> instances, Map<String, LoadBalancer> twins, @Nullable List<String> drainedNodes) {
     return new NodeReport(
         node,
-        withdrawn ? vrrp.stream().map(Vrrp::withdrawn).toList() : vrrp,
+        instances,
         config,
-        loadBalancers,
+        twins,
         interfaces,
         listening,
         speaksVrrp,
@@ -288,7 +282,7 @@ public record NodeReport(
         woken,
         alsoAnswering,
         excluded,
-        List.copyOf(nodes),
+        drainedNodes,
         partialFailures,
         blockedPeers);
   }
