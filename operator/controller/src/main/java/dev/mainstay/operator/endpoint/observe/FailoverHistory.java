@@ -140,7 +140,11 @@ public final class FailoverHistory {
                       })
                   .add(t);
             });
-    moves.removeIf(move -> move.stream().noneMatch(t -> t.end().plus(SETTLE).isBefore(now)));
+    // A move is in the future if the leader's clock is behind the others.
+    moves.removeIf(
+        move ->
+            move.stream()
+                .allMatch(t -> Duration.between(t.end(), now).abs().compareTo(SETTLE) <= 0));
     return moves;
   }
 

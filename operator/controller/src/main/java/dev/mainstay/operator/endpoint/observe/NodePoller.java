@@ -5,6 +5,7 @@ import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class NodePoller implements AutoCloseable {
   private final int port;
   private final Fetcher fetcher;
   private final Clock clock;
+  private final ClusterClock cluster;
   private final Runnable onChange;
   private final LoopGuard round;
   private Heartbeat agent = Heartbeat.NONE;
@@ -25,11 +27,18 @@ final class NodePoller implements AutoCloseable {
   private volatile boolean closed;
 
   NodePoller(
-      String node, IpAddress address, int port, Fetcher fetcher, Clock clock, Runnable onChange) {
+      String node,
+      IpAddress address,
+      int port,
+      Fetcher fetcher,
+      Clock clock,
+      ClusterClock cluster,
+      Runnable onChange) {
     this.address = address;
     this.port = port;
     this.fetcher = fetcher;
     this.clock = clock;
+    this.cluster = cluster;
     this.onChange = onChange;
     this.round = new LoopGuard("status of node " + node);
     this.sight = new NodeSight(node, null, null, 0);
@@ -66,6 +75,10 @@ final class NodePoller implements AutoCloseable {
     }
     Instant now = clock.instant();
     agent = agent.next(answer.get().time(), now);
+    Instant last = before.seen();
+    if (agent.answers() == 1 && last != null) {
+      Timestamps.parse(agent.time()).ifPresent(time -> cluster.saw(before.node(), time, last, now));
+    }
     NodeReport report = answer.get().report();
     interfaces = interfaces.next(report.interfaces());
     return before.answered(report.withInterfaces(interfaces.steady()), agent, now);

@@ -27,6 +27,7 @@ final class WatchedEndpoint {
   private final Map<Target, VipProber> probers = new HashMap<>();
   private final Map<Target, PortProber> portProbers = new HashMap<>();
   private final Map<NodeTarget, NodePoller> pollers = new HashMap<>();
+  private final ClusterClock cluster = new ClusterClock();
   private final Deque<Transition> transitions = new ArrayDeque<>();
 
   /** By virtual IP, the nodes that may hold it, the highest priority first. */
@@ -78,20 +79,27 @@ final class WatchedEndpoint {
                         threads,
                         clock,
                         nanos,
-                        this::add,
+                        seen -> add(cluster.date(seen)),
                         onChange)));
     List<NodeTarget> nodes =
         t.nodes().entrySet().stream()
             .map(n -> new NodeTarget(n.getKey(), n.getValue(), t.statusPort()))
             .toList();
     drop(pollers, nodes);
+    cluster.retain(t.nodes().keySet());
     nodes.forEach(
         target ->
             pollers.computeIfAbsent(
                 target,
                 key ->
                     new NodePoller(
-                        key.node(), key.address(), key.port(), fetcher, clock, this::nodeChanged)));
+                        key.node(),
+                        key.address(),
+                        key.port(),
+                        fetcher,
+                        clock,
+                        cluster,
+                        this::nodeChanged)));
     aimAtClientPort(t.clientPort());
   }
 

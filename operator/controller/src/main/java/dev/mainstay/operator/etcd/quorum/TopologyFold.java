@@ -43,8 +43,11 @@ public final class TopologyFold {
       tracks.put(
           id, MemberTrack.next(before.tracks().get(id), finding, seen, now, leaderless.get(id)));
     }
-    Instant firstRound = before.firstRound() == null ? now : before.firstRound();
-    Instant proven = seen.quorate() ? now : before.lastProven();
+    Instant firstRound = since(before.firstRound(), before, now);
+    Instant proven =
+        seen.quorate()
+            ? now
+            : before.lastProven() == null ? null : since(before.lastProven(), before, now);
     Instant provenOrFirst = proven == null ? firstRound : proven;
     boolean unproven = MemberTrack.heldFor(provenOrFirst, now, rules.hold());
     Precision loss = unproven ? loss(seen, round.apiReachable()) : Precision.None;
@@ -87,6 +90,18 @@ public final class TopologyFold {
         rules.hold());
   }
 
+  /**
+   * The start of a timer; now if it does not run yet. If the clock was set back, the start moves
+   * with it.
+   */
+  private static Instant since(@Nullable Instant start, TopologyView before, Instant now) {
+    Instant last = before.time();
+    if (start == null) {
+      return now;
+    }
+    return last != null && now.isBefore(last) ? start.minus(Duration.between(now, last)) : start;
+  }
+
   /** What is published about some voters. */
   private enum Flaw {
     NONE,
@@ -110,7 +125,7 @@ public final class TopologyFold {
       if (answer.leaderless()) {
         MemberTrack track = before.tracks().get(answer.memberId());
         Instant earlier = track == null ? null : track.leaderlessSince();
-        since.put(answer.memberId(), earlier == null ? round.time() : earlier);
+        since.put(answer.memberId(), since(earlier, before, round.time()));
       }
     }
     return since;
@@ -175,9 +190,14 @@ public final class TopologyFold {
     if (raw == before.state()) {
       // One good round between bad ones does not restart the hold time.
       Instant since = before.stateSince() == null ? now : before.stateSince();
-      return new Settled(raw, since, twice ? null : before.pendingSince());
+      return new Settled(
+          raw,
+          since,
+          twice || before.pendingSince() == null
+              ? null
+              : since(before.pendingSince(), before, now));
     }
-    Instant pending = before.pendingSince() == null ? now : before.pendingSince();
+    Instant pending = since(before.pendingSince(), before, now);
     boolean due = twice && MemberTrack.heldFor(pending, now, hold(before.state(), raw, rules));
     // If the quorum is lost during the hold time, the resource would keep Healthy beside 2/3.
     boolean healthyEnds = before.state() == State.Healthy && flaw != Flaw.NONE;

@@ -9,9 +9,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FailoverHistoryTest {
   private static final Instant T0 = Instant.parse("2026-11-21T10:00:00Z");
@@ -192,5 +196,33 @@ class FailoverHistoryTest {
       assertThat(merge(null, T0.plusSeconds(600), seen.toArray(Transition[]::new)))
           .isEqualTo(expected);
     }
+  }
+
+  @ParameterizedTest(name = "clocks ahead by {0}, {1} and {2} s")
+  @CsvSource({"0, 0, 6", "0, -3600, 0", "60, 0, 0", "-20, 7, 300"})
+  void nodesWithDifferentClocksCountOneMoveWhicheverLeads(int a, int b, int c) {
+    // Given
+    Map<String, Integer> ahead = Map.of("a", a, "b", b, "c", c);
+    Transition[] seen =
+        Stream.of("b", "c")
+            .map(
+                observer -> {
+                  Instant now = T0.plusSeconds(ahead.get(observer));
+                  var cluster = new ClusterClock();
+                  ahead.forEach(
+                      (node, seconds) ->
+                          cluster.saw(node, T0.plusSeconds(seconds), now.minusSeconds(1), now));
+                  return cluster.date(move("a", "b", 1000L * ahead.get(observer), 300, observer));
+                })
+            .toArray(Transition[]::new);
+
+    // When
+    FailoverStatus byB = merge(null, T0.plusSeconds(b + 4), seen);
+    FailoverStatus byC = merge(byB, LATER.plusSeconds(c), seen[1]);
+
+    // Then
+    assertThat(byB.total()).isEqualTo(1);
+    assertThat(byB.last().outageMillis()).isEqualTo(300);
+    assertThat(byC).isEqualTo(byB);
   }
 }

@@ -30,9 +30,11 @@ class NodePollerTest {
   @AutoClose
   private final LocalServer server = new LocalServer(0, "/", _ -> new Page(200, body.get()));
 
+  private final ClusterClock cluster = new ClusterClock();
+
   private NodePoller poller() {
     return new NodePoller(
-        "cp-1", ip("127.0.0.1"), server.port(), fetcher, Clock.systemUTC(), () -> {});
+        "cp-1", ip("127.0.0.1"), server.port(), fetcher, Clock.systemUTC(), cluster, () -> {});
   }
 
   private static void await(NodePoller poller, Predicate<NodeSight> expected)
@@ -88,5 +90,27 @@ class NodePollerTest {
     assertThat(answer.time()).isEqualTo("2026-01-01T00:00:00.000Z");
     assertThat(answer.report().node()).isEqualTo("cp-1");
     assertThat(answer.report().vrrp()).hasSize(1);
+  }
+
+  @Test
+  void learnsTheClockOfItsNode() throws Exception {
+    // Given
+    Duration ahead = Duration.ofHours(1);
+    var move = new Transition(ip("192.0.2.100"), "a", "b", Instant.now(), 0, 0, "c");
+
+    // When
+    try (NodePoller poller = poller()) {
+      await(
+          poller,
+          _ -> {
+            body.set(
+                REPORT.replace("2026-01-01T00:00:00.000Z", Instant.now().plus(ahead).toString()));
+            return cluster.date(move).at().isAfter(move.at());
+          });
+    }
+
+    // Then
+    assertThat(Duration.between(move.at(), cluster.date(move).at()))
+        .isCloseTo(ahead, Duration.ofMinutes(1));
   }
 }

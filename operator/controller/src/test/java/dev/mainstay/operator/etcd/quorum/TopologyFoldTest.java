@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopologyFoldTest {
   private SimulatedEtcd sim = SimulatedEtcd.withDown(3, 0);
@@ -257,5 +258,19 @@ class TopologyFoldTest {
 
     // Then
     assertThat(view.state()).isEqualTo(State.Healthy);
+  }
+
+  @ParameterizedTest(name = "after {0} rounds")
+  @ValueSource(ints = {0, 1, 3, 5})
+  void clockThatIsSetBackDoesNotDelayALostQuorum(int rounds) {
+    // Given
+    sim.rounds(3);
+    sim.set(1, Fate.DOWN).set(2, Fate.DOWN).rounds(rounds);
+
+    // When
+    sim.round(-3600);
+
+    // Then
+    assertThat(sim.rounds(8 - rounds).state()).isEqualTo(State.QuorumLost);
   }
 }
