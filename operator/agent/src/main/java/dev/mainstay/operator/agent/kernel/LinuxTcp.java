@@ -10,17 +10,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.function.IntPredicate;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The TCP of the node on which this process runs. */
 public final class LinuxTcp implements Tcp {
   @Override
-  public void established(IntPredicate ports, Predicate<Connection> more) throws IOException {
-    // An API server has one socket for both families, so its IPv4 clients are in the second table.
-    if (SocketDiag.established(AF_INET, ports, more)) {
-      var _ = SocketDiag.established(AF_INET6, ports, more);
-    }
+  public void established(List<Integer> ports, Predicate<Connection> more) throws IOException {
+    SocketDiag.established(ports, more);
   }
 
   @Override

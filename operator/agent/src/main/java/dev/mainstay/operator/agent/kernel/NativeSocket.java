@@ -14,14 +14,16 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Optional;
 
-/** A raw socket of 64-bit Linux. No call blocks. For the thread that opened it. */
+/** A raw socket of 64-bit Linux. No call blocks. For one thread at a time. */
 final class NativeSocket implements AutoCloseable {
   static final int AF_INET = 2;
   static final int AF_INET6 = 10;
   static final int AF_NETLINK = 16;
   static final int IPPROTO_TCP = 6;
 
+  private static final int EAGAIN = 11;
   private static final int SOCK_RAW = 3;
   private static final int SOCK_NONBLOCK = 0x800;
   private static final int SOCK_CLOEXEC = 0x80000;
@@ -51,13 +53,22 @@ final class NativeSocket implements AutoCloseable {
   private static final MethodHandle CLOSE =
       function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
-  private final Arena memory = Arena.ofConfined();
-  private final MemorySegment state = memory.allocate(Linker.Option.captureStateLayout());
-  private final MemorySegment buffer = memory.allocate(BUFFER_BYTES, Integer.BYTES);
-  private final MemorySegment address = memory.allocate(ADDRESS_BYTES);
+  private final Arena memory;
+  private final MemorySegment state;
+  private final MemorySegment buffer;
+  private final MemorySegment address;
   private final int descriptor;
 
+  /** For the thread that opens it. */
   NativeSocket(int family, int protocol) throws IOException {
+    this(family, protocol, Arena.ofConfined());
+  }
+
+  NativeSocket(int family, int protocol, Arena memory) throws IOException {
+    this.memory = memory;
+    state = memory.allocate(Linker.Option.captureStateLayout());
+    buffer = memory.allocate(BUFFER_BYTES, Integer.BYTES);
+    address = memory.allocate(ADDRESS_BYTES);
     int type = SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC;
     try {
       descriptor =
@@ -100,6 +111,18 @@ final class NativeSocket implements AutoCloseable {
             "recv", () -> (long) RECV.invokeExact(state, descriptor, buffer, buffer.byteSize(), 0));
     return ByteBuffer.wrap(buffer.asSlice(0, length).toArray(JAVA_BYTE))
         .order(ByteOrder.nativeOrder());
+  }
+
+  /** The same, but empty if none is waiting. */
+  Optional<ByteBuffer> poll() throws IOException {
+    try {
+      return Optional.of(receive());
+    } catch (IOException e) {
+      if (state.get(JAVA_INT, ERRNO) == EAGAIN) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   @Override

@@ -11,9 +11,9 @@ final class Netlink {
   private static final short NLMSG_DONE = 3;
 
   /** Sizes of the structs nlmsghdr and sockaddr_nl. */
-  private static final int HEADER = 16;
+  static final int HEADER = 16;
 
-  private static final int SOCKADDR = 12;
+  static final int SOCKADDR = 12;
 
   private Netlink() {}
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.function.IntPredicate;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -13,11 +13,23 @@ import java.util.function.Predicate;
  */
 final class SocketDiag {
   private static final int NETLINK_SOCK_DIAG = 4;
-  private static final short SOCK_DIAG_BY_FAMILY = 20;
+
+  /** The newer request would search the kernel's whole table once for each address family. */
+  private static final short TCPDIAG_GETSOCK = 18;
+
   private static final int TCP_ESTABLISHED = 1;
 
-  /** Size of struct inet_diag_req_v2. */
-  private static final int REQUEST = 56;
+  /** Size of struct inet_diag_req, and the offset of its states. */
+  private static final int REQUEST = 60;
+
+  private static final int STATES = 52;
+
+  private static final short INET_DIAG_REQ_BYTECODE = 1;
+  private static final byte JUMP = 1;
+  private static final byte LOCAL_PORT_EQUALS = 11;
+
+  /** Size of an instruction, and of the header of an attribute. */
+  private static final int WORD = 4;
 
   /** Offsets in struct inet_diag_msg. */
   private static final int LOCAL_PORT = 4;
@@ -28,17 +40,28 @@ final class SocketDiag {
 
   private SocketDiag() {}
 
-  /** Returns false if {@code more} did. */
-  static boolean established(int family, IntPredicate ports, Predicate<Tcp.Connection> more)
-      throws IOException {
+  /** The kernel applies the filter, so other programs' sockets cost little. */
+  static void established(List<Integer> ports, Predicate<Tcp.Connection> more) throws IOException {
+    int filter = 3 * WORD * ports.size() + WORD;
     ByteBuffer request =
-        Netlink.struct(REQUEST)
-            .put(0, (byte) family)
-            .put(1, (byte) NativeSocket.IPPROTO_TCP)
-            .putInt(4, 1 << TCP_ESTABLISHED);
-    return Netlink.read(
-        new Netlink.Dump("sock_diag", NETLINK_SOCK_DIAG, SOCK_DIAG_BY_FAMILY, request),
-        socket -> !ports.test(port(socket, LOCAL_PORT)) || more.test(connection(socket, family)));
+        Netlink.struct(REQUEST + WORD + filter).putInt(STATES, 1 << TCP_ESTABLISHED);
+    request.position(REQUEST).putShort((short) (WORD + filter)).putShort(INET_DIAG_REQ_BYTECODE);
+    // An instruction says how far to go on if it is true and if not. The filter's end accepts, and
+    // a word beyond refuses.
+    for (int port : ports) {
+      instruction(request, LOCAL_PORT_EQUALS, 2 * WORD, 3 * WORD);
+      instruction(request, (byte) 0, 0, port);
+      instruction(request, JUMP, WORD, request.remaining());
+    }
+    instruction(request, JUMP, WORD, 2 * WORD);
+    var _ =
+        Netlink.read(
+            new Netlink.Dump("sock_diag", NETLINK_SOCK_DIAG, TCPDIAG_GETSOCK, request),
+            socket -> more.test(connection(socket, socket.get(0))));
+  }
+
+  private static void instruction(ByteBuffer filter, byte code, int yes, int no) {
+    filter.put(code).put((byte) yes).putShort((short) no);
   }
 
   private static Tcp.Connection connection(ByteBuffer socket, int family) throws IOException {

@@ -3,7 +3,7 @@ package dev.mainstay.operator.agent.kernel;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.function.IntPredicate;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The node's TCP, below what the JDK offers. Tests have a fake. */
@@ -14,7 +14,7 @@ public interface Tcp {
   /**
    * Shows the established connections on these local ports to {@code more}, until it returns false.
    */
-  void established(IntPredicate ports, Predicate<Connection> more) throws IOException;
+  void established(List<Integer> ports, Predicate<Connection> more) throws IOException;
 
   /** Opens a raw socket. Throws if the node does not have the address. Needs NET_RAW. */
   Sender sender(IpAddress source) throws IOException;

@@ -56,10 +56,6 @@ public record Link(
     return links.stream().map(link -> link.loopback() ? link : without(copies, link)).toList();
   }
 
-  /**
-   * Removes each copy once. If the interface has an address twice, the JDK gives both the prefix
-   * length of the first, and the second one is kube-vip's.
-   */
   private static Link without(List<IpPrefix> copies, Link link) {
     List<IpPrefix> addresses = new ArrayList<>(link.addresses());
     copies.forEach(addresses::remove);

@@ -1,60 +1,99 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.kernel.Routing;
+import dev.mainstay.operator.agent.kernel.Routing.Address;
+import dev.mainstay.operator.agent.kernel.Routing.Device;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Reads the network interfaces from the kernel, without starting a process. */
+/**
+ * The network interfaces. They are read again only after the kernel has told of a change. Safe for
+ * concurrent use.
+ */
 final class Links {
-  private static final HexFormat MAC = HexFormat.ofDelimiter(":");
+  /** Flags of IPv6 addresses: tentative or duplicate, and also temporary or deprecated. */
+  private static final int UNUSABLE = 0x40 | 0x08;
 
-  private Links() {}
+  private static final int UNSTABLE = UNUSABLE | 0x01 | 0x20;
 
-  /** Interfaces that have an address, in the order of their numbers. */
-  static List<Link> read() {
-    List<Link> links = new ArrayList<>();
-    for (NetworkInterface nic : interfaces()) {
-      List<IpPrefix> addresses = addresses(nic);
-      if (!addresses.isEmpty()) {
-        try {
-          links.add(new Link(nic.getName(), nic.isUp(), nic.isLoopback(), mac(nic), addresses));
-        } catch (SocketException e) {
-          // The interface was removed in the meantime.
-        }
-      }
-    }
-    // After the addresses, so that a new one is never seen without its flags.
-    String list = RunFolder.read(Path.of("/proc/net/if_inet6"));
-    return links.stream().map(new Ipv6Flags(list == null ? "" : list)::addTo).toList();
+  /** A long list that changes while it is read can lack an address. */
+  private static final int ATTEMPTS = 3;
+
+  /** In case a kernel changes a flag silently. */
+  private static final int KEEP_MILLIS = 30_000;
+
+  private final Routing kernel = new Routing();
+  private final LongSupplier millis;
+  private List<Address> addresses = List.of();
+  private List<Link> links = List.of();
+  private long validUntil = Long.MIN_VALUE;
+
+  Links(LongSupplier millis) {
+    this.millis = millis;
   }
 
-  private static List<NetworkInterface> interfaces() {
+  /**
+   * Interfaces that have an address, in the order of their numbers; none if the kernel does not
+   * answer.
+   */
+  synchronized List<Link> read() {
     try {
-      List<NetworkInterface> all = Collections.list(NetworkInterface.getNetworkInterfaces());
-      all.sort(Comparator.comparingInt(NetworkInterface::getIndex));
-      return all;
-    } catch (SocketException e) {
+      boolean stale = kernel.changed(addresses) || millis.getAsLong() >= validUntil;
+      for (int i = 0; stale && i < ATTEMPTS; i++) {
+        addresses = kernel.addresses();
+        links = Link.withoutCopies(of(kernel.devices(), addresses));
+        stale = kernel.changed(addresses);
+        validUntil = stale ? Long.MIN_VALUE : millis.getAsLong() + KEEP_MILLIS;
+      }
+      return links;
+    } catch (IOException e) {
+      validUntil = Long.MIN_VALUE;
       return List.of();
     }
   }
 
-  /** The JDK lists the addresses in the reverse order of the kernel. */
-  private static List<IpPrefix> addresses(NetworkInterface nic) {
-    return nic.getInterfaceAddresses().reversed().stream()
-        .flatMap(one -> prefix(one.getAddress(), one.getNetworkPrefixLength()).stream())
+  static List<Link> of(List<Device> devices, List<Address> addresses) {
+    Map<Integer, List<Address>> byDevice =
+        addresses.stream().collect(Collectors.groupingBy(Address::device));
+    return devices.stream()
+        .sorted(Comparator.comparingInt(Device::index))
+        .map(device -> link(device, byDevice.getOrDefault(device.index(), List.of())))
+        .filter(link -> !link.addresses().isEmpty())
         .toList();
+  }
+
+  private static Link link(Device device, List<Address> own) {
+    return new Link(
+        device.name(),
+        device.up(),
+        device.loopback(),
+        device.mac(),
+        prefixes(own.stream()).toList(),
+        having(UNSTABLE, own),
+        having(UNUSABLE, own));
+  }
+
+  private static List<IpAddress> having(int anyFlag, List<Address> own) {
+    return prefixes(
+            own.stream()
+                .filter(one -> one.ip() instanceof Inet6Address && (one.flags() & anyFlag) != 0))
+        .map(IpPrefix::address)
+        .toList();
+  }
+
+  private static Stream<IpPrefix> prefixes(Stream<Address> addresses) {
+    return addresses.flatMap(one -> prefix(one.ip(), one.length()).stream());
   }
 
   /** Empty for IPv6 addresses that no node or virtual IP can have: link-local and mapped ones. */
@@ -67,10 +106,5 @@ final class Links {
     return mapped || length < 0 || length > address.family().bits()
         ? Optional.empty()
         : Optional.of(new IpPrefix(address, length));
-  }
-
-  private static @Nullable String mac(NetworkInterface nic) throws SocketException {
-    byte[] mac = nic.getHardwareAddress();
-    return mac == null || mac.length != 6 ? null : MAC.formatHex(mac);
   }
 }

@@ -36,11 +36,13 @@ public final class LocalNode implements Node {
   private final Interpreter shell = new Interpreter("sh");
   private final Interpreter nft = new Interpreter("nft", "-i");
   private final Questions questions;
+  private final Links links;
   private final ConnectionPool connections;
 
   /** {@code millis}: a clock that never jumps. */
   public LocalNode(LongSupplier millis) {
     questions = new Questions(millis);
+    links = new Links(millis);
     connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000, AnswerLimit.SMALL);
   }
 
@@ -151,7 +153,7 @@ public final class LocalNode implements Node {
 
   @Override
   public List<Link> links() {
-    return Link.withoutCopies(Links.read());
+    return links.read();
   }
 
   @Override

@@ -29,6 +29,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.PollPhase;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -120,7 +121,7 @@ final class DeadConnections {
   private void rehearse() {
     int port = machine.slot().statusPort();
     try {
-      tcp.established(any -> true, connection -> false);
+      tcp.established(List.of(port), connection -> false);
       try (Tcp.Sender sender = tcp.sender(Node.LOOPBACK)) {
         sender.send(TcpSegment.ACK, port, Node.LOOPBACK.socket(port));
       }

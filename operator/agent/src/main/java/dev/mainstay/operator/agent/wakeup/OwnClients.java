@@ -105,9 +105,7 @@ public final class OwnClients {
     int redirected = machine.slot().redirectTarget();
     try {
       tcp.established(
-          port ->
-              port == config.ports().client() || port == config.ports().api() || port == redirected,
-          found::add);
+          List.of(config.ports().client(), config.ports().api(), redirected), found::add);
       overLimit = found.count > ClientList.LIMIT;
       problems.report(
           overLimit

@@ -80,6 +80,9 @@ public final class SourceWatch {
           var _ = changes.readLine(); // one look serves for all of them
         }
         observe(node.links());
+        // The kernel tells its listeners one after the other, so that look may have come too early.
+        machine.time().sleep(2);
+        observe(node.links());
       }
     } finally {
       monitor.destroyForcibly();

@@ -31,8 +31,7 @@ class LinuxTcpTest {
       }
 
       // When
-      new LinuxTcp()
-          .established(port -> port == server.getLocalPort(), c -> listed.add(c.remote()));
+      new LinuxTcp().established(List.of(1, server.getLocalPort(), 2), c -> listed.add(c.remote()));
 
       // Then
       assertThat(listed)

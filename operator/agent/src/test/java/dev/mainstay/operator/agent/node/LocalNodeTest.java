@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.kernel.Routing;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,7 +65,7 @@ class LocalNodeTest {
         .matches(link -> link.addresses().getFirst().equals(IpPrefix.of("127.0.0.1/8")));
   }
 
-  /** The JDK lists a mapped address of an interface as one of IPv6. */
+  /** The kernel lists a mapped address of an interface as one of IPv6. */
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "20010db8000000000000000000000011, 2001:db8::11/24",
@@ -126,5 +127,25 @@ class LocalNodeTest {
     } catch (IOException | InterruptedException e) {
       // The client has given up.
     }
+  }
+
+  @ParameterizedTest(name = "{0} with flags {1}")
+  @CsvSource({
+    "2001:db8::1, 0x80, 0, 0",
+    "2001:db8::1, 0x01, 1, 0",
+    "2001:db8::1, 0x20, 1, 0",
+    "2001:db8::1, 0x40, 1, 1",
+    "2001:db8::1, 0x08, 1, 1",
+    "192.0.2.1, 0x21, 0, 0"
+  })
+  void onlyIpv6AddressesAreUnstable(String ip, int flags, int unstable, int tentative) {
+    Link link =
+        Links.of(
+                List.of(new Routing.Device(2, "eth0", true, false, null)),
+                List.of(new Routing.Address(2, InetAddress.ofLiteral(ip), 24, flags)))
+            .getFirst();
+
+    assertThat(link.unstable()).hasSize(unstable);
+    assertThat(link.tentative()).hasSize(tentative);
   }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -42,12 +41,12 @@ final class FakeTcp implements Tcp {
   }
 
   @Override
-  public void established(IntPredicate ports, Predicate<Connection> more) throws IOException {
+  public void established(List<Integer> ports, Predicate<Connection> more) throws IOException {
     reads++;
     if (broken) {
       throw new IOException("sock_diag: the kernel does not support it");
     }
-    var _ = connections.stream().filter(c -> ports.test(c.local().getPort())).allMatch(more);
+    var _ = connections.stream().filter(c -> ports.contains(c.local().getPort())).allMatch(more);
   }
 
   @Override
