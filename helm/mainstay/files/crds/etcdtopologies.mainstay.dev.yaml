@@ -374,6 +374,10 @@ spec:
                         maxLength: 40
                         type: string
                     type: object
+                  extraTime:
+                    description: When the last extra backup began that made up for one on a node that was down.
+                    maxLength: 40
+                    type: string
                   failure:
                     description: Why the last backup failed; absent after a success.
                     properties:
@@ -582,6 +586,49 @@ spec:
                           description: "Problem on the node: a failed pod, a shortened backup history or changed keys."
                           maxLength: 1024
                           type: string
+                        problemDetails:
+                          description: "What problem says, for programs; absent without a problem."
+                          properties:
+                            changedKeys:
+                              description: Keys that have changed since some of the node's backups were taken.
+                              items:
+                                properties:
+                                  backups:
+                                    description: Number of backups that may need the older key.
+                                    maximum: 1000000.0
+                                    minimum: 0.0
+                                    type: integer
+                                  key:
+                                    description: "EncryptionConfiguration, CA or ServiceAccountKey."
+                                    maxLength: 64
+                                    type: string
+                                  newestTime:
+                                    description: When the newest of them was taken.
+                                    maxLength: 40
+                                    type: string
+                                  oldestTime:
+                                    description: When the oldest of them was taken.
+                                    maxLength: 40
+                                    type: string
+                                required:
+                                - backups
+                                - key
+                                - newestTime
+                                - oldestTime
+                                type: object
+                              maxItems: 16
+                              type: array
+                            failure:
+                              description: Why the node's last pod failed; absent if it succeeded.
+                              maxLength: 1024
+                              type: string
+                            historyShortened:
+                              description: Whether lack of space has cost the node a backup within the last day.
+                              type: boolean
+                          required:
+                          - changedKeys
+                          - historyShortened
+                          type: object
                         provenTools:
                           description: Checksum of the tools that last restored a backup on the node.
                           maxLength: 64

@@ -41,10 +41,44 @@ public record BackupStatus(
         @Nullable String oldestTime,
     @Size(max = 40)
         @JsonPropertyDescription("When the pod of a slow upload was created; absent if none runs.")
-        @Nullable String uploadingSince) {
+        @Nullable String uploadingSince,
+    @Size(max = 40)
+        @JsonPropertyDescription(
+            "When the last extra backup began that made up for one on a node that was down.")
+        @Nullable String extraTime) {
 
   public BackupStatus {
     nodes = nodes == null ? List.of() : List.copyOf(nodes);
+  }
+
+  /** Without an extra backup. */
+  public BackupStatus(
+      String folder,
+      int intervalMinutes,
+      @Nullable Backup last,
+      @Nullable Upload offsite,
+      List<NodeBackups> nodes,
+      @Nullable String runningOn,
+      @Nullable Failure failure,
+      @Nullable Failure offsiteFailure,
+      @Nullable Comparison comparison,
+      @Nullable String request,
+      @Nullable String oldestTime,
+      @Nullable String uploadingSince) {
+    this(
+        folder,
+        intervalMinutes,
+        last,
+        offsite,
+        nodes,
+        runningOn,
+        failure,
+        offsiteFailure,
+        comparison,
+        request,
+        oldestTime,
+        uploadingSince,
+        null);
   }
 
   /** Without the oldest backup and a slow upload. */
@@ -72,6 +106,23 @@ public record BackupStatus(
         request,
         null,
         null);
+  }
+
+  public BackupStatus withExtraTime(@Nullable String time) {
+    return new BackupStatus(
+        folder,
+        intervalMinutes,
+        last,
+        offsite,
+        nodes,
+        runningOn,
+        failure,
+        offsiteFailure,
+        comparison,
+        request,
+        oldestTime,
+        uploadingSince,
+        time);
   }
 
   /** A backup that was restored and compared with the live cluster. */
@@ -164,7 +215,32 @@ public record BackupStatus(
       @Size(max = 1024)
           @JsonPropertyDescription(
               "Image of the node's etcd member, if it lacks the tools for a restore.")
-          @Nullable String unusableImage) {
+          @Nullable String unusableImage,
+      @JsonPropertyDescription("What problem says, for programs; absent without a problem.")
+          @Nullable BackupProblem problemDetails) {
+    /** Without the details of the problem. */
+    public NodeBackups(
+        String name,
+        String checkedTime,
+        @Nullable String attemptTime,
+        int count,
+        @Nullable Backup newest,
+        @Nullable String problem,
+        @Nullable String oldestTime,
+        @Nullable String provenTools,
+        @Nullable String unusableImage) {
+      this(
+          name,
+          checkedTime,
+          attemptTime,
+          count,
+          newest,
+          problem,
+          oldestTime,
+          provenTools,
+          unusableImage,
+          null);
+    }
 
     /** Without the oldest backup and the tools. */
     public NodeBackups(

@@ -3,6 +3,7 @@ package dev.mainstay.operator.kube;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -30,11 +31,20 @@ public final class StatusWriter {
           .withForce(true)
           .build();
 
-  private StatusWriter() {}
+  private final OutdatedCrd crd = new OutdatedCrd();
+
+  /** The resource with all of the status that this writer has sent, also if its CRD is outdated. */
+  public <P extends CustomResource<?, ?>> P complete(P resource) {
+    return crd.complete(resource);
+  }
 
   /** Sends the status that {@code carrier} has, and returns the resource. */
-  public static <P extends HasMetadata> P apply(KubernetesClient client, P carrier) {
-    return client.resource(carrier).subresource("status").patch(PATCH);
+  public static <P extends CustomResource<?, ?>> P apply(KubernetesClient client, P carrier) {
+    return new StatusWriter().send(client, carrier);
+  }
+
+  private <P extends CustomResource<?, ?>> P send(KubernetesClient client, P carrier) {
+    return crd.write(carrier, sent -> client.resource(sent).subresource("status").patch(PATCH));
   }
 
   /**
@@ -43,14 +53,14 @@ public final class StatusWriter {
    * @return false if the resource has changed since it was read. Then nothing is written, because
    *     the status was decided from the old version.
    */
-  public static <P extends HasMetadata> boolean write(P resource, P carrier, Context<P> context) {
+  public <P extends CustomResource<?, ?>> boolean write(P resource, P carrier, Context<P> context) {
     try {
       var _ =
           PrimaryUpdateAndCacheUtils.updateAndCacheResource(
               resource,
               context,
               read -> carrier,
-              fresh -> apply(context.getClient(), fresh),
+              fresh -> send(context.getClient(), fresh),
               0, // no retry: it would write the same status to the newer version
               0,
               0);
@@ -69,7 +79,7 @@ public final class StatusWriter {
    *
    * @return what is left for JOSDK: when to reconcile again
    */
-  public static <P extends HasMetadata> UpdateControl<P> writeIfRequested(
+  public <P extends CustomResource<?, ?>> UpdateControl<P> writeIfRequested(
       UpdateControl<P> decided, P resource, Context<P> context) {
     Optional<P> carrier = decided.getResource();
     if (!decided.isPatchStatus() || carrier.isEmpty()) {

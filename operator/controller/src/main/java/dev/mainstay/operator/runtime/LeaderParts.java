@@ -2,7 +2,6 @@ package dev.mainstay.operator.runtime;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
-import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.backup.io.KubeBackupPods;
 import dev.mainstay.operator.etcd.drain.io.DrainController;
@@ -82,8 +81,7 @@ final class LeaderParts {
                 settings::layout,
                 events,
                 probes.json,
-                probes.clock,
-                new UnwrittenStatus()),
+                probes.clock),
             drains,
             new RepairController(settings.maintenance(), probes.etcd, nodes::state),
             probes.recoveryFiles,

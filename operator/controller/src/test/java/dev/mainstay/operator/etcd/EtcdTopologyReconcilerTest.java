@@ -14,7 +14,6 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.operator.etcd.backup.FakeBackupPods;
-import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
@@ -388,8 +387,7 @@ class EtcdTopologyReconcilerTest {
                   () -> Layout.KUBEADM,
                   this,
                   new ObjectMapper(),
-                  prober.time,
-                  new UnwrittenStatus()),
+                  prober.time),
               DrainGuard.DISABLED,
               RepairedCluster.withoutRounds(),
               new RecoveryFileProblems(

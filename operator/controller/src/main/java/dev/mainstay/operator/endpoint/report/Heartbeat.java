@@ -17,27 +17,21 @@ final class Heartbeat {
 
   private static final Duration OLD = Duration.ofMinutes(3);
 
-  private final NewField field = new NewField(".status.probe");
+  private Heartbeat() {}
 
-  /** What to write now; null while the CRD lacks the field. */
-  @Nullable Probe stamp(Instant now) {
-    return field.writable(now) ? new Probe(Timestamps.format(now)) : null;
+  static Probe stamp(Instant now) {
+    return new Probe(Timestamps.format(now));
   }
 
   /** Whether a status has to be written although nothing in it has changed. */
-  boolean due(ControlPlaneEndpointStatus status, Instant now) {
-    return stamp(now) != null && left(status, now).compareTo(EARLY) <= 0;
+  static boolean due(ControlPlaneEndpointStatus status, Instant now) {
+    return left(status, now).compareTo(EARLY) <= 0;
   }
 
   /** When to reconcile again after this status was written or kept. */
-  Duration pause(ControlPlaneEndpointStatus status, Instant now) {
+  static Duration pause(ControlPlaneEndpointStatus status, Instant now) {
     Duration left = left(status, now);
     return left.isPositive() ? left : EVERY;
-  }
-
-  /** Whether the API server has refused a status because of this field. */
-  boolean explains(Exception error, Instant now) {
-    return field.explains(error, now);
   }
 
   /** Whether the status is too old to say anything about the present. */

@@ -41,9 +41,6 @@ public final class Reporter {
   private final EventRecorder events;
   private final Clock clock;
   private final Provider.OfNode providers;
-  private final Heartbeat heartbeat = new Heartbeat();
-  private final NewField certNotAfter = new NewField(".certNotAfter");
-  private final NewField partialFailure = new NewField(".partialFailure");
 
   private record Warning(String reason, Instant at) {}
 
@@ -93,7 +90,7 @@ public final class Reporter {
     ControlPlaneEndpointStatus status =
         update.getResource().orElse(snapshot.endpoint()).getStatus();
     Duration pause =
-        ClientPorts.pending(snapshot) ? WHILE_PROBING : heartbeat.pause(status, snapshot.now());
+        ClientPorts.pending(snapshot) ? WHILE_PROBING : Heartbeat.pause(status, snapshot.now());
     return update.rescheduleAfter(
         FailoverHistory.settling(moves, snapshot.now())
             .filter(left -> left.compareTo(pause) < 0)
@@ -115,13 +112,11 @@ public final class Reporter {
                 memory.holderInDoubt.time(doubt),
                 memory.oneSided.time(!snapshot.holders().oneSided().isEmpty()),
                 memory.forbidden.time(BackendHealth.anyForbids(snapshot))),
-            failovers(snapshot, memory, outcome, moves),
-            certNotAfter.writable(snapshot.now()),
-            partialFailure.writable(snapshot.now()));
+            failovers(snapshot, memory, outcome, moves));
     warnOfCertificates(snapshot, memory, after);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
-        && !heartbeat.due(before, snapshot.now())) {
+        && !Heartbeat.due(before, snapshot.now())) {
       return UpdateControl.noUpdate();
     }
     // A status from a cache may be older than the last one that was written.
@@ -132,7 +127,7 @@ public final class Reporter {
     }
     return UpdateControl.patchStatus(
         carrier(
-            snapshot.endpoint(), after.with(after.conditions(), heartbeat.stamp(snapshot.now()))));
+            snapshot.endpoint(), after.with(after.conditions(), Heartbeat.stamp(snapshot.now()))));
   }
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
@@ -156,10 +151,7 @@ public final class Reporter {
   public ErrorStatusUpdateControl<ControlPlaneEndpoint> failed(
       ControlPlaneEndpoint endpoint, Exception error) {
     // An interrupt says that this replica no longer leads.
-    if (Thread.currentThread().isInterrupted()
-        || heartbeat.explains(error, clock.instant())
-        || certNotAfter.explains(error, clock.instant())
-        || partialFailure.explains(error, clock.instant())) {
+    if (Thread.currentThread().isInterrupted()) {
       return ErrorStatusUpdateControl.noStatusUpdate();
     }
     ControlPlaneEndpointStatus before = status(endpoint);

@@ -43,17 +43,8 @@ final class StatusFactory {
 
   private StatusFactory() {}
 
-  /**
-   * {@code withDates}, {@code withEvidence}: whether the CRD takes {@code nodes[].certNotAfter} and
-   * {@code nodes[].partialFailure}.
-   */
   static ControlPlaneEndpointStatus status(
-      Snapshot snapshot,
-      Outcome outcome,
-      Doubts doubts,
-      @Nullable FailoverStatus failover,
-      boolean withDates,
-      boolean withEvidence) {
+      Snapshot snapshot, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
     snapshot.holders().views().forEach(view -> holders.put(view.address(), view));
@@ -82,10 +73,7 @@ final class StatusFactory {
         snapshot.readyNodes() + "/" + snapshot.nodes().size(),
         snapshot.backendsUp() + "/" + snapshot.backends(),
         addresses,
-        nodes(
-            snapshot,
-            withDates ? snapshot.findings().dates() : CertificateDates.NONE,
-            withEvidence),
+        nodes(snapshot),
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
@@ -153,8 +141,8 @@ final class StatusFactory {
         .orElse(Timestamps.format(snapshot.now()));
   }
 
-  private static List<NodeStatus> nodes(
-      Snapshot snapshot, CertificateDates dates, boolean withEvidence) {
+  private static List<NodeStatus> nodes(Snapshot snapshot) {
+    CertificateDates dates = snapshot.findings().dates();
     PartialFailures broken = snapshot.partialFailures();
     Set<String> holders = snapshot.holders().nodes();
     List<NodeStatus> result = new ArrayList<>();
@@ -178,7 +166,7 @@ final class StatusFactory {
                           ? null
                           : Timestamps.format(sight.seen()),
                       dates.notAfter(n.getKey()).map(Instant::toString).orElse(null),
-                      withEvidence ? broken.evidence().get(n.getKey()) : null));
+                      broken.evidence().get(n.getKey())));
             });
     return result;
   }

@@ -115,7 +115,8 @@ public final class BackupLedger {
             old.problem(),
             old.oldestTime(),
             old.provenTools(),
-            image);
+            image,
+            old.problemDetails());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -172,16 +173,18 @@ public final class BackupLedger {
             .filter(_ -> listed)
             .map(TakeResult::keyChanges)
             .orElse(NodeProblem.of(before).keyChanges());
+    var found = new NodeProblem(shortened, keyChanges, problem == null ? null : problem.message());
     return new NodeBackups(
         task.node(),
         outcome.time(),
         task.takesBackup() ? outcome.time() : before.attemptTime(),
         taken != null && listed ? taken.count() : before.count(),
         listed ? proven(outcome).orElse(null) : before.newest(),
-        new NodeProblem(shortened, keyChanges, problem == null ? null : problem.message()).text(),
+        found.text(),
         taken != null && listed ? taken.oldestTime() : before.oldestTime(),
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
-        before.unusableImage());
+        before.unusableImage(),
+        found.details());
   }
 
   private static Optional<Backup> proven(Outcome outcome) {

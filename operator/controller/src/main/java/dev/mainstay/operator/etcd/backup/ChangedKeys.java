@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.backup;
 
+import dev.mainstay.api.v1alpha1.BackupProblem.ChangedKey;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.operator.protocol.backup.KeyChange;
@@ -10,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says which backups may need a key that their node no longer has. */
 public final class ChangedKeys {
-  /** Later versions read the sentences from the status, so their words must not change. */
+  /** Version 0.4.0 reads the sentences after a rollback, so their words must not change. */
   private static final Pattern SENTENCE =
       Pattern.compile(
           "\\G ?(\\d{1,9}) backups? from (\\S{20})(?: to (\\S{20}))? may need an older ([A-Za-z ]+)\\.");
@@ -62,6 +64,25 @@ public final class ChangedKeys {
       }
     }
     return false;
+  }
+
+  static ChangedKey field(KeyChange change) {
+    return new ChangedKey(value(change.key()), change.backups(), change.from(), change.to());
+  }
+
+  /** Empty for a key that only a later release knows. */
+  static Stream<KeyChange> ofField(ChangedKey field) {
+    return Stream.of(KeyChange.Key.values())
+        .filter(key -> value(key).equals(field.key()))
+        .map(key -> new KeyChange(key, field.backups(), field.oldestTime(), field.newestTime()));
+  }
+
+  private static String value(KeyChange.Key key) {
+    return switch (key) {
+      case ENCRYPTION -> "EncryptionConfiguration";
+      case CA -> "CA";
+      case SERVICE_ACCOUNT -> "ServiceAccountKey";
+    };
   }
 
   static String sentence(KeyChange change) {

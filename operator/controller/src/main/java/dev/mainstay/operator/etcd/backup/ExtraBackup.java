@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides on the backup that makes up for one on a node that is down.
  *
- * @param lastTime when the last extra backup began; null if none is known. It is kept in the
- *     message of BackupCurrent, where the next leader finds it also with an outdated CRD
+ * @param lastTime when the last extra backup began; null if none is known. Where the status lacks
+ *     its field, it is read from the message of BackupCurrent, as 0.4.0 does
  * @param released nodes that the drain guard has let go, and that are expected back
  */
 public record ExtraBackup(@Nullable String lastTime, List<String> released) {
@@ -28,7 +28,7 @@ public record ExtraBackup(@Nullable String lastTime, List<String> released) {
 
   /** {@code written}: the resource's status. {@code guard}: null without the drain guard. */
   public static ExtraBackup of(@Nullable EtcdTopologyStatus written, @Nullable GuardStatus guard) {
-    String time =
+    String noted =
         Optional.ofNullable(written).map(EtcdTopologyStatus::conditions).orElse(List.of()).stream()
             .filter(c -> c.type().equals(ConditionType.BACKUP_CURRENT.text()))
             .flatMap(c -> NOTED.matcher(c.message()).results())
@@ -36,7 +36,11 @@ public record ExtraBackup(@Nullable String lastTime, List<String> released) {
             .findFirst()
             .orElse(null);
     return new ExtraBackup(
-        time, guard == null ? List.of() : guard.gone().stream().map(Gone::node).toList());
+        Optional.ofNullable(written)
+            .map(EtcdTopologyStatus::backup)
+            .map(BackupStatus::extraTime)
+            .orElse(noted),
+        guard == null ? List.of() : guard.gone().stream().map(Gone::node).toList());
   }
 
   /** The newest backup, if only a node that is not ready has it. */

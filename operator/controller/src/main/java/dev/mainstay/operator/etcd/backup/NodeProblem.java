@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.backup;
 
+import dev.mainstay.api.v1alpha1.BackupProblem;
 import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.operator.protocol.backup.KeyChange;
@@ -10,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of {@link NodeBackups#problem}. They share that field, because an outdated CRD would
- * refuse a new one, and has no place left for another condition.
+ * What is wrong on a node. The status has it in fields, and in sentences. Those are read only if a
+ * release before 0.5.0 has written the status, or if the CRD lacks the fields.
  *
  * @param historyShortened whether lack of space has cost the node a backup within the last day
  * @param keyChanges the backups that may need older keys than the node has
@@ -19,11 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeProblem(
     boolean historyShortened, List<KeyChange> keyChanges, @Nullable String failure) {
-  /** Later versions read this from the status, so it must not change. */
+  /** Version 0.4.0 reads this after a rollback, so it must not change. */
   private static final String SHORTENED = "Lack of space has shortened the backup history.";
 
   public static NodeProblem of(NodeBackups node) {
-    String text = Objects.requireNonNullElse(node.problem(), "");
+    BackupProblem details = node.problemDetails();
+    return details == null
+        ? parse(Objects.requireNonNullElse(node.problem(), ""))
+        : new NodeProblem(
+            details.historyShortened(),
+            details.changedKeys().stream().flatMap(ChangedKeys::ofField).toList(),
+            details.failure());
+  }
+
+  private static NodeProblem parse(String text) {
     boolean shortened = text.startsWith(SHORTENED);
     String rest = shortened ? text.substring(SHORTENED.length()) : text;
     String failure = ChangedKeys.rest(rest);
@@ -44,6 +54,15 @@ public record NodeProblem(
             + " chart's value backup.hostPath to a directory on another disk. See"
             + " docs/alerts.md#mainstayetcdbackuphistoryshortened.")
         .formatted(Excerpt.cut(String.join(", ", nodes), 253));
+  }
+
+  @Nullable BackupProblem details() {
+    return text() == null
+        ? null
+        : new BackupProblem(
+            historyShortened,
+            keyChanges.stream().map(ChangedKeys::field).toList(),
+            failure == null ? null : Excerpt.cut(failure, 1024));
   }
 
   @Nullable String text() {

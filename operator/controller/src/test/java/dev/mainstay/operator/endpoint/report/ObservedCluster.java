@@ -22,6 +22,7 @@ import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -120,6 +121,13 @@ final class ObservedCluster {
     others = List.of(mac);
     holder(node);
     others = List.of();
+    return this;
+  }
+
+  ObservedCluster holderWith(String node, ConnectionLoad load) {
+    holder(node);
+    sights.put(
+        node, new NodeSight(node, sights.get(node).report().withConnectionLoad(load), NOW, 0));
     return this;
   }
 
@@ -300,9 +308,7 @@ final class ObservedCluster {
         snapshot.build(),
         new Outcome(plan, new Rendering(LB, keepalived), step, null),
         new Doubts(doubt, Duration.ZERO, Duration.ZERO),
-        new FailoverStatus(0L, null, null, null),
-        true,
-        true);
+        new FailoverStatus(0L, null, null, null));
   }
 
   static Map<String, String> truths(ControlPlaneEndpointStatus status) {

@@ -22,6 +22,8 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Reporter.ReportMemory;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.kube.OlderSchema;
+import dev.mainstay.operator.kube.OutdatedCrd;
 import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ComponentHealth;
@@ -129,18 +131,15 @@ class ReporterTest {
   @Test
   void olderDefinitionGetsTheStatusWithoutTheTime() {
     // Given
-    var refusal =
-        new IllegalStateException(
-            "failed to create typed patch object: .status.probe: field not declared in schema");
-    var afterRefusal = reporter.failed(snapshot(null).endpoint(), new RuntimeException(refusal));
+    var crd = new OutdatedCrd();
 
     // When
-    ControlPlaneEndpointStatus written = status(report(null));
+    ControlPlaneEndpoint stored =
+        crd.write(report(null).getResource().orElseThrow(), OlderSchema.without("probe"));
 
     // Then
-    assertThat(afterRefusal.getResource()).isEmpty();
-    assertThat(written.probe()).isNull();
-    assertThat(report(written).getResource()).isEmpty();
+    assertThat(stored.getStatus().probe()).isNull();
+    assertThat(report(crd.complete(stored).getStatus()).getResource()).isEmpty();
   }
 
   @ParameterizedTest
@@ -197,18 +196,16 @@ class ReporterTest {
   @Test
   void releasedDefinitionGetsTheConditionWithoutTheNodesDates() {
     // Given
-    var memory = emptyMemory();
-    var refusal =
-        new IllegalStateException(
-            ".status.nodes[name=\"cp-1\"].certNotAfter: field not declared in schema");
-    var afterRefusal = reporter.failed(snapshot(null).endpoint(), refusal);
+    var crd = new OutdatedCrd();
+    ControlPlaneEndpoint whole = snapshot(withCertificate(null, emptyMemory(), NOW)).endpoint();
 
     // When
-    ControlPlaneEndpointStatus written = withCertificate(null, memory, NOW);
-    ControlPlaneEndpointStatus later = withCertificate(written, memory, NOW.plusSeconds(600));
+    ControlPlaneEndpointStatus written =
+        crd.write(whole, OlderSchema.without("certNotAfter")).getStatus();
+    ControlPlaneEndpointStatus later = crd.write(whole, OlderSchema.without()).getStatus();
 
     // Then
-    assertThat(afterRefusal.getResource()).isEmpty();
+
     assertThat(written.probe()).isNotNull();
     assertThat(written.conditions())
         .hasSizeLessThanOrEqualTo(16)

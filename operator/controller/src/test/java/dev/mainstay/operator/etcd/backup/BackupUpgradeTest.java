@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.BackupSpec;
+import dev.mainstay.operator.kube.OlderSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A resource without keepDays needs no more of its cluster than with the last release. */
+/** Backups go on with the CRD of the first release that had them. */
 class BackupUpgradeTest {
   private static final Path RELEASED =
       Path.of("../../crds/src/test/resources/released/etcdtopologies.txt");
@@ -23,6 +24,14 @@ class BackupUpgradeTest {
   @BeforeEach
   void withoutKeepDays() {
     cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite());
+    cluster.schema =
+        OlderSchema.without(
+            "oldestTime",
+            "uploadingSince",
+            "provenTools",
+            "unusableImage",
+            "problemDetails",
+            "extraTime");
     cluster.settings = BackupSamples.settings("etcd:chart");
     cluster.sameProcess = true;
   }

@@ -103,6 +103,13 @@ class ChangedKeysTest {
     // When, Then
     assertThat(NodeProblem.of(new NodeBackups("cp-1", "", null, 1, null, problem.text())))
         .isEqualTo(problem);
+    assertThat(
+            NodeProblem.of(
+                new NodeBackups(
+                    "cp-1", "", null, 1, null, "other words", null, null, null, problem.details())))
+        .isEqualTo(problem);
+    assertThat(problem.text())
+        .startsWith("Lack of space has shortened the backup history. 2 backups from ");
   }
 
   private void report(String node, KeyChange... changes) {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param partialFailures of this node, and of its peers as it sees them
  * @param blockedPeers addresses of running nodes that have long accepted none of this node's
  *     handshakes with the clients' port
+ * @param connectionLoad null while the node has few client connections, and from an older agent
  */
 public record NodeReport(
     String node,
@@ -50,7 +51,8 @@ public record NodeReport(
     List<String> excluded,
     @Nullable List<String> drained,
     List<PartialFailure> partialFailures,
-    List<IpAddress> blockedPeers) {
+    List<IpAddress> blockedPeers,
+    @Nullable ConnectionLoad connectionLoad) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -90,7 +92,8 @@ public record NodeReport(
         List.of(),
         null,
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   /**
@@ -257,7 +260,11 @@ public record NodeReport(
   public NodeReport withBackendsDown(Collection<String> nodes) {
     Map<String, LoadBalancer> changed = new TreeMap<>(loadBalancers);
     changed.replaceAll((_, one) -> one.withDown(nodes));
-    return withServers(vrrp, changed, drained);
+    return withServers(vrrp, changed, drained, connectionLoad);
+  }
+
+  public NodeReport withConnectionLoad(@Nullable ConnectionLoad load) {
+    return withServers(vrrp, loadBalancers, drained, load);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
@@ -265,11 +272,15 @@ public record NodeReport(
     return withServers(
         withdrawn ? vrrp.stream().map(Vrrp::withdrawn).toList() : vrrp,
         loadBalancers,
-        List.copyOf(nodes));
+        List.copyOf(nodes),
+        connectionLoad);
   }
 
   private NodeReport withServers(
-      List<Vrrp> instances, Map<String, LoadBalancer> twins, @Nullable List<String> drainedNodes) {
+      List<Vrrp> instances,
+      Map<String, LoadBalancer> twins,
+      @Nullable List<String> drainedNodes,
+      @Nullable ConnectionLoad load) {
     return new NodeReport(
         node,
         instances,
@@ -284,7 +295,8 @@ public record NodeReport(
         excluded,
         drainedNodes,
         partialFailures,
-        blockedPeers);
+        blockedPeers,
+        load);
   }
 
   private NodeReport with(
@@ -308,7 +320,8 @@ public record NodeReport(
         nodes,
         drained,
         failures,
-        blocked);
+        blocked,
+        connectionLoad);
   }
 
   public Optional<Vrrp> vrrp(IpAddress address) {

@@ -34,6 +34,7 @@ public final class NodeReportWriter {
         .with(
             "partialFailures", report.partialFailures().isEmpty() ? null : report.partialFailures())
         .with("blockedPeers", report.blockedPeers().isEmpty() ? null : report.blockedPeers())
+        .with("connectionLoad", report.connectionLoad())
         .toString();
   }
 
@@ -92,6 +93,7 @@ public final class NodeReportWriter {
               .with("source", failure.source())
               .with("demoted", failure.demoted())
               .with("evidence", failure.evidence());
+      case ConnectionLoad load -> new Json().with("limit", load.limit()).with("full", load.full());
       case NodeReport.Kubelet kubelet -> new Json().with("server", kubelet.server());
       case Map<?, ?> map -> {
         var object = new Json();

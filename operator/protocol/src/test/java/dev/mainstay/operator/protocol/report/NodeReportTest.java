@@ -82,6 +82,15 @@ class NodeReportTest {
   }
 
   @Test
+  void connectionLoadIsReadBack() {
+    var answer =
+        new NodeReport.Answer(
+            0, null, ANSWER.report().withConnectionLoad(new ConnectionLoad(100, true)));
+
+    assertThat(reader.read(NodeReportWriter.of(answer))).contains(answer);
+  }
+
+  @Test
   void operatorUnderstandsFormerReport() {
     assertThat(reader.read(FORMER)).contains(ANSWER);
   }

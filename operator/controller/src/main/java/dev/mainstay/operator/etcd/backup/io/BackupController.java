@@ -16,7 +16,6 @@ import dev.mainstay.operator.etcd.backup.ChangedKeys;
 import dev.mainstay.operator.etcd.backup.ClusterState;
 import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.NodeProblem;
-import dev.mainstay.operator.etcd.backup.UnwrittenStatus;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
@@ -44,8 +43,7 @@ public record BackupController(
     Supplier<Layout> layout,
     EventRecorder events,
     ObjectMapper json,
-    Clock clock,
-    UnwrittenStatus unwritten) {
+    Clock clock) {
 
   /**
    * Reads the pod and starts the next one.
@@ -77,16 +75,14 @@ public record BackupController(
             seen.map(s -> ClusterState.of(topology.getSpec(), s, nodes))
                 .orElse(ClusterState.UNKNOWN),
             ExtraBackup.of(topology.getStatus(), guard),
-            before != null && folder.equals(before.folder())
-                ? unwritten.complete(name, before)
-                : BackupLedger.empty(folder));
+            before != null && folder.equals(before.folder()) ? before : BackupLedger.empty(folder));
     round.run();
     BackupPlanner plan = round.planner();
     return Step.of(
-        new BackupReport(UnwrittenStatus.writable(spec, plan.status()), BackupConditions.of(plan)),
+        new BackupReport(
+            plan.status().withExtraTime(plan.extra().lastTime()), BackupConditions.of(plan)),
         round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? Step.SOON : null,
         () -> {
-          unwritten.remember(name, plan.status());
           round.ended().forEach(pods::delete);
           warn(topology, before == null ? null : before.failure(), plan.status().failure());
           warn(
