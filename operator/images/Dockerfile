@@ -132,10 +132,13 @@ RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
  # keepalived marks its addresses with this protocol number and wants to give it a name at each start
  && mkdir -p /etc/iproute2/rt_addrprotos.d \
  && echo '18 keepalived' >/etc/iproute2/rt_addrprotos.d/keepalived.conf
+ARG ALLOW_UNTESTED
+COPY check-versions.sh /tmp/
+RUN sh /tmp/check-versions.sh && rm /tmp/check-versions.sh
 COPY --from=runtime /usr/local/bin/mainstay-* /usr/local/bin/
 COPY --from=runtime /usr/local/lib/mainstay-keepalived.so /usr/local/lib/
 COPY dataplane/*.sh /usr/local/bin/
-COPY dataplane/lb-token.lua /usr/local/share/
+COPY dataplane/*.lua /usr/local/share/
 
 # What the steps above removed, the site's CA bundle among it, is not in the image.
 # No STOPSIGNAL: keepalived would be stopped by HAProxy's and leave its address behind.

@@ -5,6 +5,7 @@
 #
 # PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 installs Debian's packages anew.
 # NO_AOT=1 leaves out the AOT caches, whose training can be too slow under emulation.
+# ALLOW_UNTESTED=1 accepts other minor versions of keepalived and HAProxy.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -23,7 +24,7 @@ if [[ -z $jar || -z $agent || -z $backup || ! -d $target/lib ]]; then
 fi
 staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT
-cp "$here/Dockerfile" "$staged/"
+cp "$here/Dockerfile" "$here/check-versions.sh" "$staged/"
 cp -r "$here/dataplane" "$staged/dataplane"
 cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"

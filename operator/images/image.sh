@@ -21,7 +21,7 @@ ca_bundle() {
 build() {
   local image=$1 context=$2 base hash old name built args started=$SECONDS
   base=$(provide_base)
-  hash=$( (cd "$context" && sha256_of_files . && echo "$base${NO_AOT:+ without AOT}" && docker image inspect -f '{{.Id}}' "$base") | sha256)
+  hash=$( (cd "$context" && sha256_of_files . && echo "$base${NO_AOT:+ without AOT}${ALLOW_UNTESTED:+ untested}" && docker image inspect -f '{{.Id}}' "$base") | sha256)
   old=$(docker image inspect -f "{{index .Config.Labels \"$context_label\"}}" "$image" 2>/dev/null || true)
   if [[ $old == "$hash" && -z ${NO_CACHE:-} ]]; then
     echo "$image for $(platform_of "$image") is up to date"
@@ -31,7 +31,7 @@ build() {
   # The image keeps these modes, and its programs do not run as the files' owner.
   chmod -R a+rX,go-w "$context"
   args=(--label "$context_label=$hash" --build-arg "BASE=$base" ${NO_CACHE:+--no-cache} ${NO_AOT:+--build-arg "NO_AOT=1"})
-  for name in http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
+  for name in ALLOW_UNTESTED http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
     [[ -z ${!name:-} ]] || args+=(--build-arg "$name")
   done
   [[ -z $platform ]] || args+=(--platform "$platform")

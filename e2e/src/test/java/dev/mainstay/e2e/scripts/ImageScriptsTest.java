@@ -78,6 +78,7 @@ class ImageScriptsTest {
           chmod -x operator/images/dataplane/lb-stop.sh   | false | true
           NO_CACHE=1                                      | false | true
           NO_AOT=1                                        | false | true
+          ALLOW_UNTESTED=1                                | false | true
           """)
   void onlyWhatChangedIsBuiltAgain(String change, boolean jars, boolean image) throws Exception {
     String calls = run("images; rm ~/calls; " + change + "; images; cat ~/calls").orThrow(change);
@@ -140,5 +141,27 @@ class ImageScriptsTest {
 
   private ExecResult run(String script) throws Exception {
     return FakeHost.run(folder, START + script);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2.3.9, 3.0.20, '', built",
+    "2.4.0, 3.0.11, '', keepalived has version 2.4",
+    "2.3.3, 3.10.1, 0, ALLOW_UNTESTED=1",
+    "2.30.0, 3.2.1, 1, built"
+  })
+  void untestedDaemonStopsTheBuild(String keepalived, String haproxy, String allow, String told)
+      throws Exception {
+    String script =
+        """
+        keepalived() { echo 'Keepalived v%s (03/30,2025)' >&2; }
+        haproxy() { echo 'HAProxy version %s-1+deb13u1 2025/06/02'; }
+        (ALLOW_UNTESTED=%s; . operator/images/check-versions.sh) 2>&1 && echo built
+        """;
+
+    ExecResult result = run(script.formatted(keepalived, haproxy, allow));
+
+    assertThat(result.stdout()).contains(told);
+    assertThat(result.exitCode() == 0).isEqualTo(told.equals("built"));
   }
 }
