@@ -73,6 +73,16 @@ class DeletedObjectsE2E {
     cluster.apply(resource("shop.yaml"));
     inDatabase("echo 42 >/data/orders");
     onFirst("kubectl patch sa default -n shop -p 'imagePullSecrets: [{name: registry}]'");
+    cluster.write(first(), "/root/web.yaml", resource("web.yaml"));
+    onFirst(
+        """
+        kubectl apply --server-side --field-manager=flux -f /root/web.yaml
+        kubectl -n web wait deploy --all --for condition=Available --timeout=2m
+        kubectl -n web patch sa default -p '{"imagePullSecrets": [{"name": "registry"}], "automountServiceAccountToken": false}'
+        kubectl -n web rollout pause deploy/paused
+        kubectl -n web set image deploy --all main=absent
+        kubectl -n web wait deploy/stuck --for jsonpath={.status.replicas}=2
+        """);
     backup = backups.takeNow();
   }
 
@@ -138,6 +148,80 @@ class DeletedObjectsE2E {
 
   @Test
   @Order(2)
+  void workloadsServeAndManifestsApplyAsBefore() throws IOException {
+    // Given
+    run(
+        """
+        kubectl delete namespace web --timeout=3m
+        kubectl create service clusterip address --clusterip=10.96.0.54 --tcp=53
+        kubectl create service nodeport port --node-port=30055 --tcp=53
+        """
+            + RESTORE
+            + " export $NAME web --output-dir /root/web");
+
+    // When
+    ExecResult first = attempt("sh /root/web/create.sh");
+
+    // Then
+    assertThat(first.exitCode()).isEqualTo(1);
+    assertThat(first.stderr()).contains("service_refused.json", "already allocated");
+    assertThat(first.stdout()).contains("service_taken.json: 10.96.0.54 is not available");
+    run(
+        "kubectl -n web wait deploy/paused deploy/stuck --for jsonpath={.status.readyReplicas}=1 --timeout=2m");
+    assertThat(run("kubectl -n web get pods -o jsonpath={..imagePullSecrets..name}"))
+        .isEqualTo("registry registry registry");
+    assertThat(run("kubectl -n web get service chosen")).contains("10.96.0.53");
+    run(
+        "kubectl -n web rollout undo deploy/stuck; kubectl -n web rollout status deploy/stuck --timeout=2m");
+
+    // When
+    String settings =
+        resource("web.yaml")
+            .lines()
+            .filter(line -> line.contains("ConfigMap"))
+            .findFirst()
+            .orElseThrow();
+    run(
+        "echo '---\n%s' | kubectl apply --server-side --field-manager=flux -f -"
+            .formatted(settings.substring(2).replace("red, obsolete: x", "blue")));
+    String second =
+        run(
+            """
+        kubectl delete service port
+        kubectl -n web patch sa default -p '{"imagePullSecrets": [{"name": "newer"}], "automountServiceAccountToken": true}'
+        sh /root/web/create.sh
+        """);
+
+    // Then
+    assertThat(second)
+        .contains("service/refused created", "configmap_settings.json: already exists");
+    assertThat(run("kubectl -n web get configmap settings -o jsonpath={.data}"))
+        .isEqualTo("{\"colour\":\"blue\"}");
+    assertThat(run("kubectl -n web get sa default -o yaml"))
+        .contains("name: newer", "name: registry", "Token: true");
+  }
+
+  @Test
+  @Order(3)
+  void claimOnAnotherVolumeFailsTheScript() {
+    // Given
+    run(page.block("Export a namespace") + page.block("Create the objects"));
+    run(
+        """
+        kubectl -n shop delete statefulset/db pvc/data-db-0 --timeout=2m
+        jq '.spec.volumeName = "empty"' /root/shop/20-persistentvolumeclaim_data-db-0.json | kubectl create -f -
+        """);
+
+    // When
+    ExecResult result = attempt(page.block("Create the objects"));
+
+    // Then
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.stderr()).contains("bound to another volume than orders");
+  }
+
+  @Test
+  @Order(4)
   void copyIsHiddenAndFirstToBeKilledAndEndsWithCtrlC() {
     // When
     String seen =
@@ -156,7 +240,7 @@ class DeletedObjectsE2E {
   }
 
   @Test
-  @Order(3)
+  @Order(5)
   void runAfterAKilledOneRemovesItsFilesEvenIfItFails() {
     // Given
     run(WATCH + "kill -KILL $!");
@@ -173,7 +257,7 @@ class DeletedObjectsE2E {
 
   /** The API servers are not restarted: the script and the backup pods read only the file. */
   @Test
-  @Order(4)
+  @Order(6)
   void backupWithARetiredKeyNeedsTheOlderConfiguration() {
     // Given
     run("cp " + EncryptionAtRest.FILE + " /root/old-encryption.yaml");
@@ -198,6 +282,8 @@ class DeletedObjectsE2E {
     // Then
     assertThat(mainstay.etcd().at("/status/backup/nodes").findValuesAsText("problem"))
         .anyMatch(problem -> problem.contains("may need an older encryption configuration"));
+    assertThat(mainstay.etcd().at("/status/backup/nodes").findValuesAsText("key"))
+        .contains("EncryptionConfiguration");
     run("kubectl wait etcdtopo/main --for condition=BackupRestorable");
     Waiting.until(
         "an Event reports the changed key",

@@ -27,8 +27,9 @@ class ExportRulesIT {
       objects '{spec: {selector: {app: "a"}}}' >work/services
       objects '{kind: "PersistentVolume", spec: ({claimRef: {uid: "1"}, persistentVolumeReclaimPolicy: "Delete"},
         {claimRef: {uid: "2"}, persistentVolumeReclaimPolicy: "Retain"})}' >work/volumes
+      objects '{apiVersion: "apps/v1", kind: "Deployment", metadata: ({}, {uid: "2", deletionTimestamp: "now"})}' >work/workloads
       objects "$0" | write_objects . false
-      rm work/services work/volumes
+      rm work/services work/volumes work/workloads
       find . -type f -print -exec cat {} ';'
       """;
 
@@ -53,9 +54,9 @@ class ExportRulesIT {
       textBlock =
           """
           # KIND | FIELDS | THE RESULT HAS | AND LACKS
-          Secret | metadata: {ownerReferences: [{kind: "Db", controller: true}]} | ./20-secret_a | owner
-          ConfigMap | metadata: {ownerReferences: [{kind: "Db", controller: true}]} | belongs to its Db | ./20-
-          ConfigMap | metadata: {ownerReferences: [{kind: "Db"}]} | ./20-configmap_a | owner
+          Secret | metadata: {ownerReferences: [{apiVersion: "example.com/v1", kind: "Db", controller: true}]} | ./20-secret_a | owner
+          ConfigMap | metadata: {ownerReferences: [{apiVersion: "example.com/v1", kind: "Db", controller: true}]} | belongs to its Db | ./20-
+          ConfigMap | metadata: {ownerReferences: [{apiVersion: "example.com/v1", kind: "Db"}]} | ./20-configmap_a | owner
           ConfigMap | metadata: {deletionTimestamp: "now"} | was being deleted | ./20-
           PersistentVolumeClaim | spec: {volumeName: "a"} | DOES NOT HAVE THE DATA | volumeName
           PersistentVolumeClaim | metadata: {uid: "2"} | ./cluster/persistentvolume_a | "uid": "2"
@@ -67,12 +68,24 @@ class ExportRulesIT {
           Endpoints | metadata: {name: "manual"} | ./60-endpoints_manual | left-out
           Pod | spec: {nodeName: "scheduled"} | ./40-pod_a | scheduled
           Pod | status: {phase: "Succeeded"} | had finished | ./40-
-          ServiceAccount | metadata: {name: "default"} | recreates it | patch
-          ServiceAccount | metadata: {name: "default"}, automountServiceAccountToken: false | patch | ./20-
+          ServiceAccount | metadata: {name: "default"} | recreates it | default_account
+          ServiceAccount | metadata: {name: "default"}, automountServiceAccountToken: false | default_account | ./20-
           Job | apiVersion: "example.com/v1" | ./60-job_a | left-out
           Widget | metadata: {name: ("a:b", "a b")} | ./60-widget_a_b_2.json | _3.json
           Widget | metadata: {name: ("a" * 253)} | aaa.json | left-out
           Widget | metadata: {name: "../a\\nbefore b", deletionTimestamp: "now"} | widget_.._a_before_b | work/before
+          ReplicaSet | apiVersion: "apps/v1", metadata: {ownerReferences: [{apiVersion: "apps/v1", kind: "Deployment", uid: "1", controller: true}]} | revision_of 65-replicaset_a.json 70-deployment_a.json | left-out
+          ReplicaSet | apiVersion: "apps/v1", metadata: {ownerReferences: [{apiVersion: "apps/v1", kind: "Deployment", uid: "2", controller: true}]} | its Deployment is left out | ./65-
+          StatefulSet | apiVersion: "apps/v1", status: {currentRevision: "1", updateRevision: "2", replicas: 3} | rollout was not complete | left-out
+          DaemonSet | apiVersion: "apps/v1", status: {updatedNumberScheduled: 3, desiredNumberScheduled: 3} | ./70-daemonset_a | note
+          Pod | metadata: {ownerReferences: [{apiVersion: "apps/v1", kind: "ReplicaSet", uid: "1", controller: true}]} | recreates it | note
+          Pod | metadata: {ownerReferences: [{apiVersion: "example.com/v1", kind: "StatefulSet", uid: "1", controller: true}]} | may only have adopted it | recreates
+          Widget | metadata: {ownerReferences: [{apiVersion: "apps/v1", kind: "Deployment", uid: "1", controller: true}]} | may only have adopted it | recreates
+          VolumeSnapshot | apiVersion: "snapshot.storage.k8s.io/v1", spec: {source: {persistentVolumeClaimName: "data"}}, status: {boundVolumeSnapshotContentName: "c-1"} | VolumeSnapshotContent c-1 | ./60-
+          VolumeSnapshot | apiVersion: "snapshot.storage.k8s.io/v1", spec: {source: {persistentVolumeClaimName: "data"}}, status: {boundVolumeSnapshotContentName: "c-1"} | "volumeSnapshotContentName": "c-1" | ClaimName
+          ConfigMap | metadata: {managedFields: [{operation: "Apply"}, {subresource: "status"}]} | Apply | status
+          ConfigMap | metadata: {managedFields: [{operation: "Update"}]} | ./20-configmap_a | managedFields
+          Service | spec: {clusterIP: "10.0.0.1"}, metadata: {managedFields: [{fieldsV1: {"f:spec": {"f:clusterIP": {}}}}]} | 10.0.0.1 | ./30-
           """)
   void objectIsCleanedOrLeftOut(String kind, String fields, String has, String lacks)
       throws Exception {

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,25 @@ class ShellScriptsIT {
 
       assertThat(result.exitCode()).as(result.stdout()).isZero();
     }
+  }
+
+  @Test
+  void createScriptOfAnExportHasNoMistake() throws IOException {
+    String source =
+        Files.readString(
+            ROOT.resolve(
+                "operator/protocol/src/main/resources/dev/mainstay/operator/protocol/restore/17-export-create.sh"));
+    String script =
+        Pattern.compile("(?s)<<'SCRIPT'\n(.*?\n)SCRIPT\n")
+            .matcher(source)
+            .results()
+            .map(part -> part.group(1))
+            .collect(Collectors.joining());
+
+    ExecResult result = Checks.shellcheck(script);
+
+    assertThat(script).startsWith("#!/bin/sh");
+    assertThat(result.exitCode()).as(result.stdout()).isZero();
   }
 
   @Test

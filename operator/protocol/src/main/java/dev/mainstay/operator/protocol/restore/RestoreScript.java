@@ -38,6 +38,7 @@ public final class RestoreScript {
           "14-copy.sh",
           "15-read.sh",
           "16-export-rules.sh",
+          "17-export-create.sh",
           "17-export.sh",
           "18-main.sh");
 

@@ -92,21 +92,18 @@ section() { [[ ! -s $2 ]] || { say "" "$1" && sed 's/^/  /' "$2"; }; }
 
 write_report() {
   local files=("$draft"/*.json)
-  { cat "$work/before" && say "kubectl create -f .$(sed 's/^/ \&\& /' "$work/after")"; } >"$work/commands"
-  # shellcheck disable=SC2016 # The written script expands it.
-  say '#!/bin/sh' 'cd -- "$(dirname -- "$0")" || exit' "$(<"$work/commands")" >"$draft/create.sh"
+  create_script "$work/before" >"$draft/create.sh"
   {
     say "Exported ${#files[@]} objects of the namespace $namespace, as of $(info "$backup" time) ($backup)."
     section "Left out (the directory left-out has the individual objects):" "$work/left"
     section "COULD NOT BE READ, so the export is incomplete:" "$work/unread"
     if [[ -s $work/unread ]] && cannot_decrypt; then say "$OLD_KEY_REMEDY"; fi
     section "Check:" "$work/note"
-    section "create.sh runs these commands in its directory:" "$work/commands"
   } >"$draft/report.txt"
 }
 
 command_export() {
-  local namespace draft work status=0
+  local namespace draft work kind status=0
   read_copy_options "$@"
   [[ ${#words[@]} == 2 && -n ${words[0]} && ${#for_kubectl[@]} == 0 ]] ||
     fail "export takes a backup and a namespace." "For example: $SELF export NAME shop"
@@ -125,11 +122,15 @@ command_export() {
   draft=$output.unfinished work=$output.unfinished/work
   temporary_directory export "$draft"
   mkdir "$work" "$draft/cluster" "$draft/left-out"
-  touch "$work/before" "$work/after"
+  touch "$work/before"
   fetch_namespace
   # shellcheck disable=SC2016 # This is a variable of jq.
   must_fetch /api/v1/persistentvolumes 'select(.spec.claimRef.namespace == $namespace)' >"$work/volumes"
   must_fetch "/api/v1/namespaces/$namespace/services" >"$work/services"
+  for kind in deployments statefulsets daemonsets; do
+    # A kind that cannot be read is reported later.
+    fetch_all "/apis/apps/v1/namespaces/$namespace/$kind" '{apiVersion, kind, metadata: (.metadata | del(.managedFields, .annotations))}' || true
+  done >"$work/workloads"
   write_objects "$draft" false <"$work/namespace"
   export_custom_kinds
   export_built_in_kinds

@@ -1,0 +1,101 @@
+
+# --- The script create.sh of an export ---
+#
+# create_script COMMANDS prints it. COMMANDS is a file with the lines "before" of the rules.
+create_script() {
+  cat <<'SCRIPT'
+#!/bin/sh
+# Creates the objects of this directory that the cluster lacks. It can run again, and then completes the last run.
+# shellcheck disable=SC2317,SC2329 # Not every export needs each function.
+cd -- "$(dirname -- "$0")" || exit
+command -v jq >/dev/null || { echo "create.sh needs jq. Install it, and run this again." >&2; exit 1; }
+kubectl --request-timeout=30s get --raw /api >/dev/null || exit
+export LC_ALL=C
+MANAGER=mainstay-restore
+problems='' changes='' owners='' held='' account=''
+
+problem() { problems="$problems
+  $1: $2"; }
+changed() { changes="$changes
+  $1: $2"; }
+api() { kubectl --request-timeout=2m "$@"; }
+live() { api get -f "$1" --ignore-not-found --show-managed-fields -o json; }
+is() { [ "$(live "$1" | jq --slurpfile old "$1" "\$old[0] as \$old | $2")" = true ]; }
+create() { answer=$(api create --field-manager=$MANAGER -f "$1" 2>&1) && printf '%s\n' "$answer"; }
+
+# merge FILE FILTER patches the object with what the filter makes of it, if anything.
+merge() {
+  now=$(live "$1") && [ -n "$now" ] &&
+    patch=$(printf %s "$now" | jq --slurpfile old "$1" --arg manager $MANAGER "\$old[0] as \$old | $2") &&
+    { [ -z "$patch" ] || printf %s "$patch" | api patch -f "$1" --type merge --patch-file /dev/stdin; }
+}
+
+definition() {
+  is "$1" true || { create "$1" && sleep 2 && api wait --for condition=Established -f "$1"; } || problem "$1" "$answer"
+}
+
+# volume FILE PATCH frees a retained volume for its claim, unless that is done.
+# shellcheck disable=SC2016 # Here and below, these are variables of jq.
+volume() {
+  is "$1" '.status.phase != "Released" and (.spec.claimRef | [.namespace, .name]) == ($old.spec.claimRef | [.namespace, .name])' ||
+    create "$1" || api patch -f "$1" --type json -p "$2" ||
+    problem "$1" "the volume cannot be bound again. See with kubectl get pv whether another claim has used it since the backup."
+}
+
+revision_of() { owners="$owners
+$1 $2"; }
+default_account() { account=$1; }
+
+# Before the first pod, which gets the account's pull secrets only when it is created.
+# shellcheck disable=SC2016
+complete_account() {
+  create "$account" || merge "$account" '. as $now | ($old | del(.secrets)) * .
+    | if $old.imagePullSecrets then .imagePullSecrets += $old.imagePullSecrets - .imagePullSecrets else . end
+    | select(. != $now)' || problem "$account" "its settings are not restored. Once they are, restart the pods that need them."
+  account=''
+}
+
+with_another_address() {
+  case $answer in *"failed to allocate IP"*) ;; *) return 1 ;; esac
+  answer=$(jq 'del(.spec.clusterIP, .spec.clusterIPs)' "$1" | api create --field-manager=$MANAGER -f - 2>&1) || return
+  changed "$1" "$(jq -r .spec.clusterIP "$1") is not available, so it got $(live "$1" | jq -r .spec.clusterIP). Update its manifest and its clients."
+}
+
+# shellcheck disable=SC2016
+restore() {
+  if create "$1"; then :
+  elif is "$1" '.metadata.deletionTimestamp == null'; then
+    echo "$1: already exists, and stays as it is"
+    ! is "$1" '.kind == "PersistentVolumeClaim" and ([.spec.volumeName, $old.spec.volumeName | values] | unique | length > 1)' ||
+      problem "$1" "the claim is bound to another volume than $(jq -r .spec.volumeName "$1"). Save its new data, stop its pods, and delete it."
+  elif ! with_another_address "$1"; then
+    problem "$1" "$answer"
+    return 1
+  fi
+  # Whoever creates an object owns all its fields, so the next server-side apply would conflict.
+  ! grep -q '"managedFields"' "$1" || merge "$1" '(.metadata.managedFields // []) | select(any(.manager == $manager))
+    | ($old.metadata.managedFields | values) + map(select(.manager != $manager))
+    | {metadata: {managedFields: (group_by([.manager, .operation, .subresource, .apiVersion]) | map(reduce .[] as $one ({}; . * $one)))}}' \
+    >/dev/null || problem "$1" "its field managers are not restored."
+}
+
+SCRIPT
+  cat "$1"
+  cat <<'SCRIPT'
+
+for file in *.json; do
+  case $file in 10-*) ;; *) [ -z "$account" ] || complete_account ;; esac
+  case "$held " in *" $file "*) problem "$file" "it waits for its revisions." && continue ;; esac
+  owner=$(echo "$owners" | awk -v file="$file" '$1 == file { print $2 }')
+  # Beside a workload that exists, an old revision would start old pods.
+  if [ -n "$owner" ] && { [ ! -e "$owner" ] || is "$owner" true; }; then
+    echo "$file: skipped, because $owner is not created"
+  else
+    restore "$file" || held="$held $owner"
+  fi
+done
+[ -z "$account" ] || complete_account
+[ -z "$changes" ] || printf '\nDifferent from the backup:%s\n' "$changes"
+[ -z "$problems" ] || { printf '\nNOT RESTORED. Remove each cause, and run this script again:%s\n' "$problems" >&2; exit 1; }
+SCRIPT
+}
