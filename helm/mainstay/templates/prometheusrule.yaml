@@ -267,6 +267,22 @@ groups:
       summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} cannot tolerate the loss of one more node.
       description: A node is down or cannot take the address over. Take no other node down before it is back; the condition FaultTolerant has the details.
       runbook_url: {{ $docs }}/alerts.md#mainstayendpointnotfaulttolerant
+  - alert: MainstayConnectionLimitNear
+    expr: max by (kind, name) (mainstay_condition{type="FaultTolerant",status="False",reason="ConnectionLimit"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: One HAProxy of ControlPlaneEndpoint {{ "{{ $labels.name }}" }} could hardly carry all connections.
+      description: It has to in each rollout. Raise spec.loadBalancer.maxConnections; the condition FaultTolerant has the node and the limit.
+      runbook_url: {{ $docs }}/alerts.md#mainstayconnectionlimitnear
+  - alert: MainstayConnectionLimitReached
+    expr: max by (kind, name) (mainstay_condition{type="Available",status="False",reason="ConnectionLimit"}) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} takes no more connections.
+      description: New clients wait. Raise spec.loadBalancer.maxConnections; the condition Available has the node and the limit.
+      runbook_url: {{ $docs }}/alerts.md#mainstayconnectionlimitreached
   - alert: MainstayServiceAccountKeysDiffer
     expr: max by (kind, name) (mainstay_condition{type="TokensAccepted",status="False"}) == 1
     for: 5m

@@ -2,7 +2,7 @@
 # Starts one of the two load balancers of a node; with "check" it only validates the configuration.
 set -eu
 CONFIG=/etc/mainstay/lb/haproxy.cfg
-export MAINSTAY_TOKEN_READER=/usr/local/share/lb-token.lua
+export MAINSTAY_TOKEN_READER=/usr/local/share/lb-token.lua MAINSTAY_OVERFLOW=/usr/local/share/lb-overflow.lua
 # A kernel without IPv6 refuses its sockets. The IPv4 addresses must be served all the same.
 [ -e /proc/net/if_inet6 ] || export MAINSTAY_WITHOUT_IPV6=1
 
@@ -13,6 +13,7 @@ fi
 # Sends the signal of lb-stop.sh where that may not: since Linux 6.17, containerd's AppArmor profile
 # can refuse all signals of a hook (containerd issue 12886). /dev/shm outlives the container.
 STOP=/dev/shm/mainstay-stop
+rm -f /dev/shm/mainstay-stopping
 if [ $$ -eq 1 ] && { [ -p "$STOP" ] || mkfifo -m 600 "$STOP"; }; then
   (read -r _ <>"$STOP" && kill -USR1 1) &
 fi

@@ -9,6 +9,9 @@ state() {
   read -r _ _ state _ </proc/1/stat && echo "$state"
 }
 
+# If the other load balancer is full and has paused, it must listen again first: see lb-overflow.lua.
+touch /dev/shm/mainstay-stopping && sleep 0.4
+
 if ! kill -USR1 1; then
   [ -p "$STOP" ] || exit 1
   echo 1<>"$STOP" # does not wait for a reader

@@ -93,7 +93,7 @@ spec:
           timeoutSeconds: 1
         resources:
           limits:
-            memory: "1Gi"
+            memory: "2819Mi"
           requests:
             cpu: "50m"
             memory: "64Mi"

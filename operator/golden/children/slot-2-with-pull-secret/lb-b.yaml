@@ -83,7 +83,7 @@ spec:
           timeoutSeconds: 1
         resources:
           limits:
-            memory: "1819Mi"
+            memory: "4069Mi"
           requests:
             cpu: "50m"
             memory: "64Mi"

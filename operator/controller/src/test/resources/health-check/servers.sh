@@ -92,4 +92,4 @@ for n in 1 2 3; do ip address add "192.0.2.1$n/32" dev lo; done
 cp /check/cluster.crt /etc/mainstay/ca/ca.crt
 cp /check/haproxy.cfg /etc/mainstay/lb/
 cp /check/lb-entrypoint.sh /usr/local/bin/
-cp /check/lb-token.lua /usr/local/share/
+cp /check/*.lua /usr/local/share/

@@ -48,8 +48,8 @@ class BadDayE2E {
   private static final int IDLE_CONNECTIONS = 300;
   private static final int WATCHES = 6;
 
-  /** Longer than any keepalive timer needs to end a connection. */
-  private static final Duration TIMERS = Duration.ofSeconds(12);
+  /** Longer than the keepalive timer needs to end a connection to an API server. */
+  private static final Duration TIMERS = Duration.ofSeconds(22);
 
   private static @Nullable Instant nodeReturned;
 
@@ -125,7 +125,7 @@ class BadDayE2E {
       for (int i = 0; i < IDLE_CONNECTIONS; i++) {
         balanced.get(i).exchange("/version");
         direct.get(i).exchange("/version");
-        Waiting.sleep(Duration.ofMillis(20));
+        Waiting.sleep(Duration.ofMillis(60));
       }
 
       // When

@@ -16,6 +16,7 @@ import dev.mainstay.operator.agent.node.Keepalived.Task;
 import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.redirect.Redirect;
+import dev.mainstay.operator.agent.report.ConnectionLoads;
 import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.report.ReportBuilder;
 import dev.mainstay.operator.agent.watchdog.AddressGuard;
@@ -26,12 +27,15 @@ import dev.mainstay.operator.agent.watchdog.LastResort;
 import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work of the agent. It accepts configurations for keepalived, watches keepalived itself, and
@@ -68,6 +72,7 @@ public final class Agent {
   private final Reannouncement reannouncement = new Reannouncement();
   private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
+  private @Nullable ConnectionLoad load;
   private String kubelet = "";
   private long kubeletRead = -KUBELET_MILLIS;
   private List<Integer> listening = List.of();
@@ -108,7 +113,7 @@ public final class Agent {
   /** Everything that is done once a second, and whenever something changes. */
   public Findings round() {
     part(this::configure);
-    part(() -> loadBalancers = healthChecks.loadBalancers());
+    part(this::askLoadBalancers);
     part(this::watchKubeVip);
     part(keep::observe); // before keepalived gives the addresses up
     // One for all rules, because it takes a sixth of the agent's CPU time.
@@ -122,7 +127,8 @@ public final class Agent {
     part(() -> redirect.next(snapshot));
     part(() -> standIn(redirect.standsIn(snapshot)));
     part(() -> executor.carryOut(reannouncement.next(snapshot, watchdog.fault())));
-    return new Findings(report(snapshot), snapshot.backends(), host.acceptedTokens());
+    return new Findings(
+        report(snapshot).withConnectionLoad(load), snapshot.backends(), host.acceptedTokens());
   }
 
   /** On a busy node a part may take long, and keepalived may end in the meantime. */
@@ -171,6 +177,12 @@ public final class Agent {
                 .isEmpty(),
         others -> kubeVip.next(snapshot, machine.label(), others),
         others -> lastResort.next(snapshot, others));
+  }
+
+  private void askLoadBalancers() {
+    List<String> statuses = new ArrayList<>();
+    loadBalancers = healthChecks.loadBalancers(statuses::add);
+    load = ConnectionLoads.next(load, statuses);
   }
 
   private void watchKubeVip() {

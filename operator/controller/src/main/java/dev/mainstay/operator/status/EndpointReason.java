@@ -52,6 +52,7 @@ public enum EndpointReason implements Reason {
   NOT_SUPPORTED("NotSupportedByProvider"),
   ANONYMOUS_ACCESS_OFF("AnonymousAccessOff"),
   HEALTH_CHECK_FORBIDDEN("HealthCheckForbidden"),
+  CONNECTION_LIMIT("ConnectionLimit"),
   CLUSTER_NEEDS_ADDRESS("ClusterNeedsAddress"),
   CHANGE_WOULD_INTERRUPT("ChangeWouldInterrupt"),
   PAUSED_BY_USER("PausedByUser"),

@@ -17,7 +17,7 @@ record ServerPolicy(List<ServerEvidence> servers, long now) {
   /** The last one starts after 1.125 s, so one second of packet loss ends nothing. */
   static final int DEAD_HANDSHAKES = 16;
 
-  /** Five seconds, after which keepalive ends the quiet connections anyway. */
+  /** Five seconds, so that a short outage of this node's own link ends nothing. */
   static final int OWN_LINK_HANDSHAKES = 67;
 
   /** Servers recover within this time of each other after an election or a lost quorum. */

@@ -15,6 +15,7 @@ import dev.mainstay.operator.agent.wakeup.PeerPages;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.io.IOException;
 import java.util.HashMap;
@@ -213,8 +214,12 @@ public final class PartialFailureWatch {
         probes.start(network.source(), network.source(), port);
       }
     }
-    // Only with the redirect does another program answer on the virtual IP.
-    if (doubtful && now.config().head().ports().redirected().isPresent()) {
+    // Only with the redirect does another program answer on the virtual IP. A full HAProxy
+    // drops handshakes as a firewall does.
+    ConnectionLoad load = now.report().connectionLoad();
+    if (doubtful
+        && (load == null || !load.full())
+        && now.config().head().ports().redirected().isPresent()) {
       role(network, now).held().stream()
           .limit(1)
           .forEach(ip -> probes.start(network.source(), ip, port));

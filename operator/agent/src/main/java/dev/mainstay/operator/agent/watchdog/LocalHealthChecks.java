@@ -7,6 +7,7 @@ import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Asks the load balancers and kube-vip of this node how they are. */
@@ -21,15 +22,16 @@ public record LocalHealthChecks(Machine machine) {
   private static final Pattern BGP_SESSION =
       Pattern.compile("state=\"SESSION_STATE_(ESTABLISHED|OPENCONFIRM)\"} 1\\b");
 
-  /** By name. */
-  public Map<String, LoadBalancer> loadBalancers() {
+  /** By name. {@code statuses} gets the page {@code /status} of each one that answers. */
+  public Map<String, LoadBalancer> loadBalancers(Consumer<String> statuses) {
     return Map.of(
-        "a", loadBalancer(machine.slot().healthPortA()),
-        "b", loadBalancer(machine.slot().healthPortB()));
+        "a", loadBalancer(machine.slot().healthPortA(), statuses),
+        "b", loadBalancer(machine.slot().healthPortB(), statuses));
   }
 
-  private LoadBalancer loadBalancer(int port) {
+  private LoadBalancer loadBalancer(int port, Consumer<String> statuses) {
     Optional<String> status = machine.node().page(port, "/status", PATIENCE);
+    status.ifPresent(statuses);
     // The metrics say what an API server has answered. They take much longer than the status.
     String checks =
         status.filter(HttpResponses::hasUnusualCheck).isPresent()

@@ -91,6 +91,9 @@ final class Conditions {
                 snapshot.holders().ports(),
                 was(snapshot, AVAILABLE))
             : LostAddresses.explain(answering, snapshot, plan);
+    var limits =
+        new ConnectionLimits(snapshot.reports(), snapshot.spec().loadBalancer().maxConnections());
+    available = limits.available(available);
     PartialFailures broken = snapshot.partialFailures();
     put(
         set,
@@ -104,6 +107,7 @@ final class Conditions {
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
     tolerant = BlockedHandshakes.explain(tolerant, snapshot.healthyReports().values(), plan.port());
+    tolerant = limits.faultTolerant(tolerant);
     put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, snapshot.reports()));
     Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);

@@ -27,6 +27,7 @@ abstract class FakeServersTestBase extends ImageTestBase {
         List.of(
             "src/test/resources/health-check/servers.sh",
             "../images/dataplane/lb-entrypoint.sh",
+            "../images/dataplane/lb-overflow.lua",
             "../images/dataplane/lb-token.lua")) {
       Path source = Path.of(file);
       Files.copy(

@@ -25,8 +25,8 @@ class KeepaliveProbesTest {
           """
           SECTION,             OPTION,   DEAD_PEER_MILLIS, SHARE
           frontend api,        clitcpka, 40000,            1e-6
-          backend apiservers,  srvtcpka, 5000,             1e-3
-          backend last-resort, srvtcpka, 5000,             1e-3
+          backend apiservers,  srvtcpka, 20000,            1e-4
+          backend last-resort, srvtcpka, 20000,            1e-4
           """)
   void timersTellPacketLossFromADeadPeer(
       String section, String option, int deadPeerMillis, double share) throws IOException {

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 
 /** The real HAProxy with idle connections, and without an agent. */
 class PacketLossTest extends FakeServersTestBase {
-  /** The connections have different ages, so that the loss meets some keepalive probes. */
+  /**
+   * The connections have different ages, so that the loss meets some keepalive probes. Only the
+   * wait for the first probe is shortened; {@link KeepaliveProbesTest} checks that one.
+   */
   @Test
   void shortLossEndsNoConnectionAndDeadNodesLoseTheirs() throws IOException {
     // When
@@ -19,6 +22,7 @@ class PacketLossTest extends FakeServersTestBase {
               set nodes { type ipv4_addr; flags timeout; }
               chain input { type filter hook input priority 0; ip daddr @nodes tcp dport 6443 drop; }
             }'
+            sed -i 's/srvtcpka-idle 16s/srvtcpka-idle 1s/' /etc/mainstay/lb/haproxy.cfg
             servers open open open; load_balancer
             for _ in {1..200}; do [[ $(code 9441 /healthz) == 200 ]] && break; sleep 0.1; done
             for _ in {1..25}; do

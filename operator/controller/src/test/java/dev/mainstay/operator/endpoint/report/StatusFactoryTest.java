@@ -5,6 +5,7 @@ import static dev.mainstay.operator.endpoint.report.ObservedCluster.truths;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.testing.Golden;
@@ -46,6 +47,26 @@ class StatusFactoryTest {
         .containsEntry("Reconciling", "False NothingToDo")
         .containsEntry("Stalled", "False NotStalled")
         .containsEntry("Paused", "False NotPaused");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8000, false, True Answering, Raise spec.loadBalancer.maxConnections",
+    "8000, true, False ConnectionLimit, new ones wait",
+    "900, false, True Answering, limit of open files"
+  })
+  void connectionLimitIsNamedBeforeClientsMeetIt(
+      int limit, boolean full, String available, String message) {
+    // When
+    ControlPlaneEndpointStatus status =
+        new ObservedCluster(3).holderWith("cp-1", new ConnectionLoad(limit, full)).status();
+
+    // Then
+    assertThat(truths(status))
+        .containsEntry("FaultTolerant", "False ConnectionLimit")
+        .containsEntry("Available", available);
+    assertThat(condition(status, "Ready").status()).isEqualTo(full ? "False" : "True");
+    assertThat(condition(status, "FaultTolerant").message()).contains("cp-1", message);
   }
 
   @Test

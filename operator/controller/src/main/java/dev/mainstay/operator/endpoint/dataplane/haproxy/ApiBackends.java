@@ -51,12 +51,13 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
   }
 
   /**
-   * Ends a quiet connection to a dead node after five seconds, also without the agent. Linux sends
-   * no probes while data is pending.
+   * Ends a quiet connection to a dead node after 20 seconds, also without the agent. Linux sends no
+   * probes while data is pending. Earlier probes would cost a large cluster thousands of packets a
+   * second.
    */
   private void keepalive() {
     file.line(word("option srvtcpka"));
-    file.line(word("srvtcpka-idle 1s"));
+    file.line(word("srvtcpka-idle 16s"));
     file.line(word("srvtcpka-intvl 1s"));
     file.line(word("srvtcpka-cnt 4"));
   }

@@ -47,12 +47,16 @@ public final class HaproxyRenderer {
    */
   private static final ConfigWord FEW_WAKE_UPS = word("thread 1 defer-accept");
 
+  /** The usual net.core.rmem_max, so that all hosts get the same. The kernel doubles it. */
+  private static final int SERVER_BUFFER_BYTES = 212_992;
+
   private final ConfigWriter file = new ConfigWriter();
   private final EndpointPlan plan;
   private final PortSlot slot;
   private final AgentInterface agent;
   private final HealthChecks checks;
   private final Listeners listeners;
+  private final Overflow overflow;
   private final LoadBalancer balancing;
 
   private HaproxyRenderer(EndpointPlan plan) {
@@ -61,6 +65,7 @@ public final class HaproxyRenderer {
     this.slot = new PortSlot(plan.slot());
     this.checks = new HealthChecks(file, plan.spec().healthCheck());
     this.listeners = Listeners.of(file, plan);
+    this.overflow = new Overflow(file, plan, listeners.ipv6());
     this.balancing = plan.spec().loadBalancer();
   }
 
@@ -107,7 +112,12 @@ public final class HaproxyRenderer {
           // Only health checks use TLS here, and their token has no rights. OpenSSL's first choice,
           // a post-quantum key exchange, would only cost CPU time.
           file.line(word("ssl-default-server-curves X25519:P-256:P-384"));
+          // Linux would let this grow to several MiB for each client that stops reading. The buffer
+          // towards the client is left alone: most kernels cap a fixed one at 416 KiB, which is too
+          // little for a distant client.
+          file.line(word("tune.rcvbuf.server"), whole(SERVER_BUFFER_BYTES));
           checks.global();
+          overflow.global();
         },
         word("global"));
   }
@@ -141,22 +151,29 @@ public final class HaproxyRenderer {
     file.section(
         () -> {
           listeners.bind(ClientPort.of(plan).listeningPort(slot), ApiBackends.NO_USER_TIMEOUT);
-          // Both load balancers listen on the port above; this socket reaches this process only.
-          file.line(word("bind"), OWN_SOCKET);
-          file.line(
-              joined(
-                  word("maxconn \"${MAINSTAY_MAX_CONNECTIONS-"),
-                  whole(balancing.maxConnections()),
-                  word("}\"")));
+          file.line(word("maxconn"), overflow.quotedLimit());
+          overflow.clientPort();
           file.line(word("option clitcpka"));
-          file.line(word("clitcpka-idle 15s"));
+          file.line(word("clitcpka-idle 24s"));
           file.line(word("clitcpka-intvl 2s"));
           file.line(word("clitcpka-cnt 8"));
-          // If no API server is ready, clients get the errors of the API servers themselves.
-          file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
-          file.line(word("default_backend apiservers"));
+          useApiServers();
         },
         word("frontend api"));
+    // Apart from the clients' port, so that a full load balancer does not look broken.
+    file.section(
+        () -> {
+          file.line(word("bind"), OWN_SOCKET);
+          file.line(word("maxconn 10"));
+          useApiServers();
+        },
+        word("frontend own"));
+  }
+
+  /** If no API server is ready, clients get the errors of the API servers themselves. */
+  private void useApiServers() {
+    file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
+    file.line(word("default_backend apiservers"));
   }
 
   private void answer() {
@@ -211,6 +228,7 @@ public final class HaproxyRenderer {
               status(),
               word("if { path /status }"));
           file.line(word("http-request use-service prometheus-exporter if { path /metrics }"));
+          overflow.healthPort();
           agent.routes();
         },
         word("frontend health"));
@@ -231,6 +249,8 @@ public final class HaproxyRenderer {
     }
     parts.add(word("],\\\"passes\\\":%[srv_is_up(itself/api),iif(true,false)]"));
     parts.add(word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"));
+    parts.add(
+        joined(word(",\\\"connections\\\":%[fe_conn(api)],\\\"limit\\\":"), overflow.limit()));
     parts.add(word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]\\\"}\\n\""));
     return joined(parts.toArray(ConfigWord[]::new));
   }

@@ -63,6 +63,11 @@ public final class LbDaemonSet {
   // Longer than the 50 s of hard-stop-after and the 55 s of lb-stop.sh.
   private static final long GRACE_SECONDS = 60L;
 
+  private static final int PAUSED_READERS = 500;
+
+  /** The default maximum of net.ipv4.tcp_wmem, and the fixed buffer towards the API server. */
+  private static final int PAUSED_READER_KIB = 4096 + 512;
+
   private LbDaemonSet() {}
 
   /**
@@ -181,10 +186,14 @@ public final class LbDaemonSet {
 
   /**
    * Each connection may fill one buffer of 16 KiB for each direction, and needs some memory for
-   * itself and its sockets.
+   * itself and its sockets. A client that stops reading also fills the kernel's buffers, which
+   * cgroup v2 charges to the container.
    */
   private static String memoryLimit(Settings lb) {
-    int mebibytes = Math.max(1024, 256 + Math.ceilDiv(lb.maxConnections() * 40, 1024));
+    int paused = Math.min(PAUSED_READERS, lb.maxConnections());
+    int mebibytes =
+        Math.max(
+            1024, 256 + Math.ceilDiv(lb.maxConnections() * 40 + paused * PAUSED_READER_KIB, 1024));
     // The API server turns 1024Mi into 1Gi. The operator would take that for a change by somebody
     // else and apply the DaemonSet again and again.
     return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";

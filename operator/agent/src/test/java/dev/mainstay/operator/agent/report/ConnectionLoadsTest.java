@@ -1,0 +1,39 @@
+package dev.mainstay.operator.agent.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectionLoadsTest {
+  @ParameterizedTest(name = "{0}, then {1}: {2}")
+  @CsvSource({
+    "none, 40/100 39/100, none",
+    "none, 40/100 40/100, near",
+    "near, 70/100 0/100, near",
+    "near, 69/100, none",
+    "none, 100/100 0/100, near",
+    "none, 100/100, full",
+    "near, 100/100 99/100, near",
+    "full, 100/100 90/100, full",
+    "full, 100/100 89/100, near",
+    "none, 0/100 80/900, near",
+    "none, 100/100 older, near",
+    "full, older, none"
+  })
+  void warningComesBeforeOneLoadBalancerIsFull(String before, String counts, String after) {
+    List<String> pages =
+        Stream.of(counts.split(" ", -1))
+            .map(one -> one.replaceAll("(.*)/(.*)", "{\"connections\":$1,\"limit\":$2}"))
+            .toList();
+
+    assertThat(ConnectionLoads.next(load(before), pages)).isEqualTo(load(after));
+  }
+
+  private static ConnectionLoad load(String state) {
+    return state.equals("none") ? null : new ConnectionLoad(100, state.equals("full"));
+  }
+}

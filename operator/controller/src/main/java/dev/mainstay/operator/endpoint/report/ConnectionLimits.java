@@ -1,0 +1,60 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
+import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.Truth;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Warns of nodes that near or have reached {@code maxConnections}. Pure. */
+record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
+  /** While one HAProxy is replaced or has failed, the other one has to carry all. */
+  Line faultTolerant(Line line) {
+    return message(false)
+        .map(
+            text ->
+                line.truth() == Truth.TRUE
+                    ? limit(text)
+                    : new Line(line.truth(), line.reason(), line.message() + " " + text))
+        .orElse(line);
+  }
+
+  /** The probe of the clients' port would blame a firewall. */
+  Line available(Line line) {
+    boolean answers =
+        line.truth() == Truth.TRUE || line.reason() == EndpointReason.CLIENT_PORT_UNREACHABLE;
+    return message(true).filter(_ -> answers).map(ConnectionLimits::limit).orElse(line);
+  }
+
+  private static Line limit(String message) {
+    return new Line(Truth.FALSE, EndpointReason.CONNECTION_LIMIT, message);
+  }
+
+  private Optional<String> message(boolean onlyFull) {
+    for (Map.Entry<String, NodeReport> node : new TreeMap<>(reports).entrySet()) {
+      ConnectionLoad load = node.getValue().connectionLoad();
+      if (load != null && !node.getValue().held().isEmpty() && (load.full() || !onlyFull)) {
+        return Optional.of(message(node.getKey(), load));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String message(String node, ConnectionLoad load) {
+    String state =
+        load.full()
+            ? "Each HAProxy on %s has its maximum of %d client connections, so new ones wait."
+                .formatted(node, load.limit())
+            : "The client connections on %s are near or above the %d that one HAProxy can carry alone, as it must in a rollout."
+                .formatted(node, load.limit());
+    String remedy =
+        load.limit() < maxConnections
+            ? "spec.loadBalancer.maxConnections is %d; unless its rollout is pending, raise the container runtime's limit of open files"
+                .formatted(maxConnections)
+            : "Raise spec.loadBalancer.maxConnections";
+    return state + " " + remedy + ": docs/requirements.md#sizing.";
+  }
+}
