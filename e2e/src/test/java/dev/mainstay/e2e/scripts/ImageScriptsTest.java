@@ -157,9 +157,10 @@ class ImageScriptsTest {
         keepalived() { echo 'Keepalived v%s (03/30,2025)' >&2; }
         haproxy() { echo 'HAProxy version %s-1+deb13u1 2025/06/02'; }
         (ALLOW_UNTESTED=%s; . operator/images/check-versions.sh) 2>&1 && echo built
-        """;
+        """
+            .formatted(keepalived, haproxy, allow);
 
-    ExecResult result = run(script.formatted(keepalived, haproxy, allow));
+    ExecResult result = run(script);
 
     assertThat(result.stdout()).contains(told);
     assertThat(result.exitCode() == 0).isEqualTo(told.equals("built"));

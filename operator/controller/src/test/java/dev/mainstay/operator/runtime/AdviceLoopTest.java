@@ -42,6 +42,7 @@ class AdviceLoopTest {
           EndpointReason.OTHER_SERVER_NAMED,
           EndpointReason.ANONYMOUS_ACCESS_OFF,
           EndpointReason.HEALTH_CHECK_FORBIDDEN,
+          EndpointReason.CONNECTION_LIMIT,
           EndpointReason.PAUSED_BY_USER,
           EndpointReason.ADDRESS_MANAGED,
           EndpointReason.SERVICE_HANDED_BACK);

@@ -109,7 +109,9 @@ class ChangedKeysTest {
                     "cp-1", "", null, 1, null, "other words", null, null, null, problem.details())))
         .isEqualTo(problem);
     assertThat(problem.text())
-        .startsWith("Lack of space has shortened the backup history. 2 backups from ");
+        .startsWith(
+            "Lack of space has shortened the backup history. 1 backup from 2026-01-02T00:00:00Z may"
+                + " need an older encryption configuration. ");
   }
 
   private void report(String node, KeyChange... changes) {
