@@ -17,7 +17,8 @@ public final class PeriodicTask implements AutoCloseable {
 
   /** Runs the job after {@code first}, and asks for the {@code pause} after each run. */
   public PeriodicTask(String name, Duration first, Supplier<Duration> pause, Runnable job) {
-    thread = Thread.ofVirtual().name(name).start(() -> repeat(name, first, pause, job));
+    // A virtual thread would need twice the CPU, because other threads wake it.
+    thread = Thread.ofPlatform().daemon().name(name).start(() -> repeat(name, first, pause, job));
   }
 
   private void repeat(String name, Duration first, Supplier<Duration> pause, Runnable job) {

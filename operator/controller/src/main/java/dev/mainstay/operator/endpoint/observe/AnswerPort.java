@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -53,12 +53,14 @@ final class AnswerPort implements VipWatch.Line {
    */
   @Override
   public boolean touch(Duration patience) {
-    try (var socket = new Socket(Proxy.NO_PROXY)) {
+    // A channel of one family needs fewer system calls than a Socket, and no cleaner.
+    try (var channel =
+        SocketChannel.open(isIpv6() ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET)) {
       // It ends with a reset, so neither side has to remember it.
-      socket.setSoLinger(true, 0);
-      socket.connect(target, Math.toIntExact(patience.toMillis()));
+      channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+      channel.socket().connect(target, Math.toIntExact(patience.toMillis()));
       return true;
-    } catch (IOException e) {
+    } catch (IOException | UnsupportedOperationException e) {
       return false;
     }
   }
@@ -80,7 +82,7 @@ final class AnswerPort implements VipWatch.Line {
    */
   @Override
   public boolean lacksFamily() {
-    if (!(target.getAddress() instanceof Inet6Address)) {
+    if (!isIpv6()) {
       return false;
     }
     try (var socket = DatagramChannel.open(StandardProtocolFamily.INET6)) {
@@ -91,6 +93,10 @@ final class AnswerPort implements VipWatch.Line {
     } catch (IOException | UnsupportedOperationException e) {
       return true;
     }
+  }
+
+  private boolean isIpv6() {
+    return target.getAddress() instanceof Inet6Address;
   }
 
   private Optional<String> answerSince(long started) {

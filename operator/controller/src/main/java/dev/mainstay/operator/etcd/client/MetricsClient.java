@@ -156,7 +156,7 @@ final class MetricsClient implements AutoCloseable {
         if (compressed) {
           packed.writeBytes(piece);
         } else {
-          parser.accept(ByteBuffer.wrap(piece));
+          parser.accept(piece, 0, piece.length);
         }
       }
       from.request(1);
@@ -188,7 +188,7 @@ final class MetricsClient implements AutoCloseable {
           if (total > MAX_BYTES) {
             throw new IOException(TOO_LARGE);
           }
-          parser.accept(ByteBuffer.wrap(piece, 0, length));
+          parser.accept(piece, 0, length);
         }
       }
     }

@@ -3,7 +3,6 @@ package dev.mainstay.operator.etcd.client;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.MemberMetrics.Traffic;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -38,7 +37,7 @@ final class MetricsParser {
   private static final String NUMBER = "[0-9]{1,17}(?:\\.[0-9]{1,17})?(?:e[+-][0-9]{1,2})?";
   private static final Pattern BUCKET =
       Pattern.compile(
-          "(etcd_[a-z_]{1,80})_bucket\\{(?:To=\"([0-9a-f]{1,16})\",)?le=\"(%1$s|\\+Inf)\"\\} (%1$s)"
+          "etcd_[a-z_]{1,80}_bucket\\{(?:To=\"([0-9a-f]{1,16})\",)?le=\"(%1$s|\\+Inf)\"\\} (%1$s)"
               .formatted(NUMBER));
   private static final Pattern ID =
       Pattern.compile("etcd_server_id\\{server_id=\"([0-9a-f]{1,16})\"\\} 1");
@@ -84,23 +83,35 @@ final class MetricsParser {
   }
 
   /** Takes the next bytes. They may end anywhere. */
-  void accept(ByteBuffer bytes) {
-    while (bytes.hasRemaining()) {
-      byte b = bytes.get();
-      if (b == '\n') {
-        if (length <= MAX_LINE && length > 0 && line[0] == 'e') {
-          String text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
-          if (use(text)) {
-            kept.accept(text);
-          }
-        }
-        length = 0;
-      } else if (length < MAX_LINE) {
-        line[length++] = b;
-      } else {
-        length = MAX_LINE + 1; // too long, so it is none of the lines that we need
+  void accept(byte[] bytes, int from, int to) {
+    int begin = from;
+    for (int i = from; i < to; i++) {
+      if (bytes[i] == '\n') {
+        append(bytes, begin, i);
+        endLine();
+        begin = i + 1;
       }
     }
+    append(bytes, begin, to);
+  }
+
+  private void append(byte[] bytes, int from, int to) {
+    if (length + (to - from) > MAX_LINE) {
+      length = MAX_LINE + 1; // too long, so it is none of the lines that we need
+    } else {
+      System.arraycopy(bytes, from, line, length, to - from);
+      length += to - from;
+    }
+  }
+
+  private void endLine() {
+    if (length <= MAX_LINE && length > 0 && line[0] == 'e') {
+      String text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
+      if (use(text)) {
+        kept.accept(text);
+      }
+    }
+    length = 0;
   }
 
   /** Returns the result after the last byte. Throws if this was not the page of an etcd member. */
@@ -153,19 +164,19 @@ final class MetricsParser {
   }
 
   private boolean bucket(String text) {
+    Kind kind = KINDS.get(text.substring(0, Math.max(0, text.indexOf("_bucket{"))));
     Matcher bucket = BUCKET.matcher(text);
-    Kind kind = bucket.matches() ? KINDS.get(bucket.group(1)) : null;
-    if (kind == null || buckets >= MAX_BUCKETS) {
+    if (kind == null || buckets >= MAX_BUCKETS || !bucket.matches()) {
       return false;
     }
     buckets++;
-    String to = bucket.group(2);
-    String bound = bucket.group(3);
+    String to = bucket.group(1);
+    String bound = bucket.group(2);
     found
         .computeIfAbsent(new Latency(kind, to == null ? 0 : id(to)), latency -> new TreeMap<>())
         .put(
             bound.equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(bound),
-            number(bucket.group(4)));
+            number(bucket.group(3)));
     return true;
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.testing.Seeds;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,7 +36,7 @@ public final class MetricsFuzzer {
 
   private static Optional<MemberMetrics> read(byte[] page, Consumer<String> kept) {
     var parser = new MetricsParser(kept);
-    parser.accept(ByteBuffer.wrap(page));
+    parser.accept(page, 0, page.length);
     try {
       return Optional.of(parser.end());
     } catch (IOException e) {

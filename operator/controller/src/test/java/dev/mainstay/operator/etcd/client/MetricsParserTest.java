@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
@@ -98,7 +97,7 @@ class MetricsParserTest {
     // When
     for (int at = 0; at < bytes.length; ) {
       int length = Math.min(bytes.length - at, 1 + random.nextInt(700));
-      parser.accept(ByteBuffer.wrap(bytes, at, length));
+      parser.accept(bytes, at, at + length);
       at += length;
     }
 
@@ -156,7 +155,8 @@ class MetricsParserTest {
 
   private static MemberMetrics parse(String page) throws IOException {
     var parser = new MetricsParser();
-    parser.accept(ByteBuffer.wrap(page.getBytes(StandardCharsets.UTF_8)));
+    byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
+    parser.accept(bytes, 0, bytes.length);
     return parser.end();
   }
 }
