@@ -246,7 +246,8 @@ class OperatorUpgradeE2E {
       Guide.awaitProduction(cluster);
       mainstay.replicas().awaitRolledOut();
     }
-    mainstay.changeTopology("{actions: {mode: Repair}, disruption: {guard: true}}");
+    mainstay.changeTopology(
+        "{actions: {mode: Repair, moveSlowLeader: true}, disruption: {guard: true}}");
     var guard = new DrainGuard(mainstay);
     guard.awaitIdle();
     mainstay.awaitEtcd("the status has repairs", LONG, status -> status.has("repairs"));
