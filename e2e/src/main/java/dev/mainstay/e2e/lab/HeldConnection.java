@@ -87,6 +87,10 @@ public final class HeldConnection implements AutoCloseable {
     }
   }
 
+  public void skip(int bytes) throws IOException {
+    in.skipNBytes(bytes);
+  }
+
   /** Reads until the other side closes the connection, without a time limit. */
   public void awaitEnd() throws IOException {
     socket.setSoTimeout(0);

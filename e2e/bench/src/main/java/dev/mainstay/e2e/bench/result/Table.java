@@ -30,7 +30,7 @@ public record Table(String name, List<List<String>> rows, List<String> notes) {
   }
 
   /** Begins a table. The titles have {@code " | "} between them. */
-  static Table of(String name, String titles) {
+  public static Table of(String name, String titles) {
     return new Table(name, List.of(List.of(titles.split(" \\| ", -1))), List.of());
   }
 
@@ -47,7 +47,7 @@ public record Table(String name, List<List<String>> rows, List<String> notes) {
             .toList());
   }
 
-  Table withRow(Object... cells) {
+  public Table withRow(Object... cells) {
     List<String> row = Stream.of(cells).map(String::valueOf).toList();
     return new Table(name, Stream.concat(rows.stream(), Stream.of(row)).toList(), notes);
   }
@@ -56,7 +56,7 @@ public record Table(String name, List<List<String>> rows, List<String> notes) {
     return new Table(name, rows, Stream.concat(notes.stream(), lines.lines()).toList());
   }
 
-  Table measuredWith(String target, String machines) {
+  public Table measuredWith(String target, String machines) {
     return withNotes("Measured with `make %s` on %s.".formatted(target, machines));
   }
 

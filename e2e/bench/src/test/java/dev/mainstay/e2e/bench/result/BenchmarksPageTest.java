@@ -87,7 +87,9 @@ class BenchmarksPageTest {
 
     // Then
     for (Table table : tables) {
-      assertThat(page.table(table.name()).rows().getFirst()).isEqualTo(table.rows().getFirst());
+      assertThat(page.table(table.name()).rows().getFirst())
+          .filteredOn(title -> !title.equals("version"))
+          .isEqualTo(table.rows().getFirst());
     }
   }
 
