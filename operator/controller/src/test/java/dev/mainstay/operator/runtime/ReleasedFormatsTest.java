@@ -69,10 +69,12 @@ class ReleasedFormatsTest {
     String pool = text("pool/pool.conf");
     String peer = text("pool/peer.txt");
     String leaving = text("replica/leaving.txt");
+    String avoided = text("replica/leaving-with-avoided.txt");
 
     assertThat(PoolConfig.read(pool).text()).isEqualTo(pool);
     assertThat(PeerReport.read(peer).map(PeerReport::text)).contains(peer);
     assertThat(LeavingNodes.parse(leaving).map(LeavingNodes::page)).contains(leaving);
+    assertThat(LeavingNodes.parse(avoided).map(LeavingNodes::page)).contains(avoided);
   }
 
   @Test
