@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.endpoint.observe.ComponentWatch;
@@ -43,6 +44,7 @@ class ReleasedFormatsTest {
     return Stream.of(
         new Sample("objects/status-with-permit.json", "", EtcdTopologyStatus.class),
         new Sample("objects/status-with-repairs.json", "", EtcdTopologyStatus.class),
+        new Sample("objects/backups-with-problem.json", "", BackupStatus.class),
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
         new Sample("replica/targets.json", "", Targets.Saved.class),
         new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
