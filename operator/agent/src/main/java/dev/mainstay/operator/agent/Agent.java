@@ -73,6 +73,7 @@ public final class Agent {
   private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
   private @Nullable ConnectionLoad load;
+  private long bothAnswered;
   private String kubelet = "";
   private long kubeletRead = -KUBELET_MILLIS;
   private List<Integer> listening = List.of();
@@ -182,7 +183,9 @@ public final class Agent {
   private void askLoadBalancers() {
     List<String> statuses = new ArrayList<>();
     loadBalancers = healthChecks.loadBalancers(statuses::add);
-    load = ConnectionLoads.next(load, statuses);
+    long now = machine.time().millis();
+    bothAnswered = statuses.size() == 2 ? now : bothAnswered;
+    load = ConnectionLoads.next(load, statuses, now - bothAnswered);
   }
 
   private void watchKubeVip() {

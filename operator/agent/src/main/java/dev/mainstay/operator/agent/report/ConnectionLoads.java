@@ -18,17 +18,26 @@ public final class ConnectionLoads {
   private static final double WARN_UNTIL = 0.7;
   private static final double FULL_UNTIL = 0.95;
 
+  /** A HAProxy that stops keeps its clients for up to this time, and no longer counts them. */
+  private static final int STOP_MILLIS = 60_000;
+
   private ConnectionLoads() {}
 
-  /** {@code statuses}: the page {@code /status} of each load balancer that answers. */
+  /**
+   * The load after another look.
+   *
+   * @param statuses the page {@code /status} of each load balancer that answers
+   * @param aloneMillis since both have answered
+   */
   public static @Nullable ConnectionLoad next(
-      @Nullable ConnectionLoad before, List<String> statuses) {
+      @Nullable ConnectionLoad before, List<String> statuses, long aloneMillis) {
     List<Matcher> counts = statuses.stream().map(COUNTS::matcher).filter(Matcher::find).toList();
     int connections = counts.stream().mapToInt(count -> Integer.parseInt(count.group(1))).sum();
     IntSummaryStatistics limits =
         counts.stream().mapToInt(count -> Integer.parseInt(count.group(2))).summaryStatistics();
-    if (counts.isEmpty()
-        || connections < limits.getMin() * (before == null ? WARN_FROM : WARN_UNTIL)) {
+    boolean uncounted = statuses.size() < 2 && aloneMillis < STOP_MILLIS;
+    double warn = before == null ? WARN_FROM : uncounted ? 0 : WARN_UNTIL;
+    if (counts.isEmpty() || connections < limits.getMin() * warn) {
       return null;
     }
     double full = before != null && before.full() ? FULL_UNTIL : 1;

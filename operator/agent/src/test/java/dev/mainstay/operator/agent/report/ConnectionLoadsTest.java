@@ -30,7 +30,15 @@ class ConnectionLoadsTest {
             .map(one -> one.replaceAll("(.*)/(.*)", "{\"connections\":$1,\"limit\":$2}"))
             .toList();
 
-    assertThat(ConnectionLoads.next(load(before), pages)).isEqualTo(load(after));
+    assertThat(ConnectionLoads.next(load(before), pages, 60_000)).isEqualTo(load(after));
+  }
+
+  @ParameterizedTest(name = "{0}, and alone for {1} ms: {2}")
+  @CsvSource({"near, 59000, near", "full, 59000, near", "near, 60000, none", "none, 1000, none"})
+  void warningStaysWhileTheOtherOneMayStillHaveClients(String before, long alone, String after) {
+    List<String> pages = List.of("{\"connections\":5,\"limit\":100}");
+
+    assertThat(ConnectionLoads.next(load(before), pages, alone)).isEqualTo(load(after));
   }
 
   private static ConnectionLoad load(String state) {

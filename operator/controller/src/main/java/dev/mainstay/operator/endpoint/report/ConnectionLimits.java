@@ -52,9 +52,10 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
                 .formatted(node, load.limit());
     String remedy =
         load.limit() < maxConnections
-            ? "spec.loadBalancer.maxConnections is %d; unless its rollout is pending, raise the container runtime's limit of open files"
+            ? "spec.loadBalancer.maxConnections is %d. Wait for its rollout, and if the limit stays, raise the container runtime's limit of open files"
                 .formatted(maxConnections)
-            : "Raise spec.loadBalancer.maxConnections";
+            : "Raise spec.loadBalancer.maxConnections"
+                + (load.full() ? ", with kubectl --server and a node's own address" : "");
     return state + " " + remedy + ": docs/requirements.md#sizing.";
   }
 }
