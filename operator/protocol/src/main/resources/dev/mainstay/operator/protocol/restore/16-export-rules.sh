@@ -116,7 +116,7 @@ def notes:
 
 def settings_of_default_account:
   select(is_default_account and (cleaned | del(.apiVersion, .kind, .secrets, .metadata.name, .metadata.namespace)) != {metadata: {}})
-  | "before default_account FILE";
+  | "before default_account FILE", "note \(title): create.sh adds the settings that it lacks, such as imagePullSecrets.";
 
 def notes_of_left_out:
   if .metadata.deletionTimestamp then empty

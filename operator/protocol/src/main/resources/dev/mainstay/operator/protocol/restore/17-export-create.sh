@@ -89,7 +89,7 @@ for file in *.json; do
   owner=$(echo "$owners" | awk -v file="$file" '$1 == file { print $2 }')
   # Beside a workload that exists, an old revision would start old pods.
   if [ -n "$owner" ] && { [ ! -e "$owner" ] || is "$owner" true; }; then
-    echo "$file: skipped, because $owner is not created"
+    echo "$file: skipped, because $owner exists already, or its file is deleted"
   else
     restore "$file" || held="$held $owner"
   fi
