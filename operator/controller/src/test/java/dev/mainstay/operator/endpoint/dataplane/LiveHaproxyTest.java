@@ -109,7 +109,7 @@ class LiveHaproxyTest extends ImageTestBase {
 
   /** As a client with an open connection sees it when the node of its API server dies. */
   @Test
-  void quietConnectionToServerThatVanishedEndsSoon() throws IOException {
+  void quietConnectionToServerThatVanishedEndsWithoutTheAgent() throws IOException {
     // When
     String output =
         run(
@@ -132,7 +132,7 @@ class LiveHaproxyTest extends ImageTestBase {
             """);
 
     // Then
-    assertThat(output).containsPattern("ended after \\d s");
+    assertThat(output).containsPattern("ended after [12]\\d s");
   }
 
   private String run(String golden, int port, String script, String... options) throws IOException {
