@@ -27,7 +27,6 @@ import dev.mainstay.operator.agent.watchdog.LastResort;
 import dev.mainstay.operator.agent.watchdog.LocalHealthChecks;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
-import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.io.IOException;
@@ -35,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The work of the agent. It accepts configurations for keepalived, watches keepalived itself, and
@@ -72,8 +70,7 @@ public final class Agent {
   private final Reannouncement reannouncement = new Reannouncement();
   private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
-  private @Nullable ConnectionLoad load;
-  private long bothAnswered;
+  private ConnectionLoads loads = ConnectionLoads.NONE;
   private String kubelet = "";
   private long kubeletRead = -KUBELET_MILLIS;
   private List<Integer> listening = List.of();
@@ -129,7 +126,9 @@ public final class Agent {
     part(() -> standIn(redirect.standsIn(snapshot)));
     part(() -> executor.carryOut(reannouncement.next(snapshot, watchdog.fault())));
     return new Findings(
-        report(snapshot).withConnectionLoad(load), snapshot.backends(), host.acceptedTokens());
+        report(snapshot).withConnectionLoad(loads.load()),
+        snapshot.backends(),
+        host.acceptedTokens());
   }
 
   /** On a busy node a part may take long, and keepalived may end in the meantime. */
@@ -183,9 +182,7 @@ public final class Agent {
   private void askLoadBalancers() {
     List<String> statuses = new ArrayList<>();
     loadBalancers = healthChecks.loadBalancers(statuses::add);
-    long now = machine.time().millis();
-    bothAnswered = statuses.size() == 2 ? now : bothAnswered;
-    load = ConnectionLoads.next(load, statuses, now - bothAnswered);
+    loads = loads.next(statuses, machine.time().millis());
   }
 
   private void watchKubeVip() {

@@ -7,8 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the node's client connections with the limits of its load balancers. Pure. */
-public final class ConnectionLoads {
+/**
+ * Compares the node's client connections with the limits of its load balancers. Pure.
+ *
+ * @param load null while one of them has enough room
+ * @param bothAnswered when both last answered, in monotonic milliseconds
+ */
+public record ConnectionLoads(@Nullable ConnectionLoad load, long bothAnswered) {
+  public static final ConnectionLoads NONE = new ConnectionLoads(null, 0);
+
   private static final Pattern COUNTS =
       Pattern.compile("\"connections\":(\\d{1,6}),\"limit\":(\\d{1,6})");
 
@@ -18,24 +25,20 @@ public final class ConnectionLoads {
   private static final double WARN_UNTIL = 0.7;
   private static final double FULL_UNTIL = 0.95;
 
-  /** A HAProxy that stops keeps its clients for up to this time, and no longer counts them. */
-  private static final int STOP_MILLIS = 60_000;
+  /** {@code statuses}: the page {@code /status} of each load balancer that answers. */
+  public ConnectionLoads next(List<String> statuses, long millis) {
+    boolean alone = statuses.size() < 2;
+    boolean uncounted = alone && millis - bothAnswered < ConnectionLoad.STOP_SECONDS * 1000;
+    return new ConnectionLoads(load(load, statuses, uncounted), alone ? bothAnswered : millis);
+  }
 
-  private ConnectionLoads() {}
-
-  /**
-   * The load after another look.
-   *
-   * @param statuses the page {@code /status} of each load balancer that answers
-   * @param aloneMillis since both have answered
-   */
-  public static @Nullable ConnectionLoad next(
-      @Nullable ConnectionLoad before, List<String> statuses, long aloneMillis) {
+  /** {@code uncounted}: whether a HAProxy that no longer answers may still have clients. */
+  private static @Nullable ConnectionLoad load(
+      @Nullable ConnectionLoad before, List<String> statuses, boolean uncounted) {
     List<Matcher> counts = statuses.stream().map(COUNTS::matcher).filter(Matcher::find).toList();
     int connections = counts.stream().mapToInt(count -> Integer.parseInt(count.group(1))).sum();
     IntSummaryStatistics limits =
         counts.stream().mapToInt(count -> Integer.parseInt(count.group(2))).summaryStatistics();
-    boolean uncounted = statuses.size() < 2 && aloneMillis < STOP_MILLIS;
     double warn = before == null ? WARN_FROM : uncounted ? 0 : WARN_UNTIL;
     if (counts.isEmpty() || connections < limits.getMin() * warn) {
       return null;

@@ -30,15 +30,24 @@ class ConnectionLoadsTest {
             .map(one -> one.replaceAll("(.*)/(.*)", "{\"connections\":$1,\"limit\":$2}"))
             .toList();
 
-    assertThat(ConnectionLoads.next(load(before), pages, 60_000)).isEqualTo(load(after));
+    assertThat(new ConnectionLoads(load(before), 0).next(pages, 60_000).load())
+        .isEqualTo(load(after));
   }
 
-  @ParameterizedTest(name = "{0}, and alone for {1} ms: {2}")
-  @CsvSource({"near, 59000, near", "full, 59000, near", "near, 60000, none", "none, 1000, none"})
-  void warningStaysWhileTheOtherOneMayStillHaveClients(String before, long alone, String after) {
-    List<String> pages = List.of("{\"connections\":5,\"limit\":100}");
+  @ParameterizedTest(name = "{0} connections, and alone for {1} ms: {2}")
+  @CsvSource({"80, 59000, near", "200, 59000, near", "80, 60000, none", "79, 1000, none"})
+  void warningStaysWhileTheOtherOneMayStillHaveClients(int connections, long alone, String after) {
+    // Given
+    String page = "{\"connections\":%d,\"limit\":100}";
+    long stop = 1_000_000;
+    List<String> both = List.of(page.formatted(connections / 2), page.formatted(connections / 2));
+    List<String> one = List.of(page.formatted(5));
 
-    assertThat(ConnectionLoads.next(load(before), pages, alone)).isEqualTo(load(after));
+    // When
+    var loads = ConnectionLoads.NONE.next(both, stop).next(one, stop + 1).next(one, stop + alone);
+
+    // Then
+    assertThat(loads.load()).isEqualTo(load(after));
   }
 
   private static ConnectionLoad load(String state) {

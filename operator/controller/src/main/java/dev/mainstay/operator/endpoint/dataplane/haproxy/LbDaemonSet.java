@@ -9,6 +9,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.dataplane.Operand;
@@ -60,8 +61,6 @@ public final class LbDaemonSet {
 
   // Two processes can share a port only if they run as the same user.
   private static final long USER = 10099L;
-  // Longer than the 50 s of hard-stop-after and the 55 s of lb-stop.sh.
-  private static final long GRACE_SECONDS = 60L;
 
   private static final int PAUSED_READERS = 500;
 
@@ -113,7 +112,7 @@ public final class LbDaemonSet {
         List.of(readOnly("config", "/etc/mainstay/lb"), readOnly("ca", "/etc/mainstay/ca"));
     PodSpecBuilder pod =
         new PodSpecBuilder()
-            .withTerminationGracePeriodSeconds(GRACE_SECONDS)
+            .withTerminationGracePeriodSeconds(ConnectionLoad.STOP_SECONDS)
             .withInitContainers(check(lb, env, mounts))
             .withContainers(haproxy(lb, env, mounts, healthPort))
             .withVolumes(
