@@ -2,10 +2,12 @@ package dev.mainstay.operator.endpoint.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +15,10 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server on the loopback device answers as HAProxy does. */
 @Timeout(60)
@@ -27,12 +30,13 @@ class AnswerPortTest {
   @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  @AutoClose private ServerSocket server;
+  @AutoClose private final ServerSocket server = new ServerSocket();
   private AnswerPort port;
 
-  @BeforeEach
-  void listen() throws IOException {
-    server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+  AnswerPortTest() throws IOException {}
+
+  private void listen(InetAddress address) throws IOException {
+    server.bind(new InetSocketAddress(address, 0));
     port =
         new AnswerPort(
             (InetSocketAddress) server.getLocalSocketAddress(), threads, System::nanoTime, TIMEOUT);
@@ -55,9 +59,13 @@ class AnswerPortTest {
     return port.touch(TIMEOUT);
   }
 
-  @Test
-  void openPortCanBeTouchedAndAsked() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "::1"})
+  void openPortCanBeTouchedAndAsked(String literal) throws Exception {
     // Given
+    var address = InetAddress.ofLiteral(literal);
+    assumeTrue(NetworkInterface.getByInetAddress(address) != null, "no IPv6");
+    listen(address);
     threads.execute(this::accept);
 
     // When
@@ -74,6 +82,7 @@ class AnswerPortTest {
   @Test
   void closedPortGivesNoAnswer() throws Exception {
     // Given
+    listen(InetAddress.getLoopbackAddress());
     server.close();
 
     // When
