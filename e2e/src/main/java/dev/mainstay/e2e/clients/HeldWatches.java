@@ -84,7 +84,7 @@ public final class HeldWatches implements AutoCloseable {
   }
 
   private static HeldConnection begin(String address, int port, String token) throws IOException {
-    HeldConnection watch = HeldConnection.open(address, port, TIMEOUT);
+    HeldConnection watch = HeldConnection.openOneOfMany(address, port, TIMEOUT);
     try {
       var _ = watch.get(PATH, token);
       return watch;

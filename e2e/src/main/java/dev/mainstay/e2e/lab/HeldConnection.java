@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A TLS connection that stays open for several requests or for a watch. */
 public final class HeldConnection implements AutoCloseable {
   private static final SSLContext TLS = HttpAttempt.trustAll();
+  private static final SSLContext JDK_TLS = HttpAttempt.trustAll(false);
   private static final AtomicLong SERIAL = new AtomicLong();
 
   private final SSLSocket socket;
@@ -32,6 +33,17 @@ public final class HeldConnection implements AutoCloseable {
 
   /** Connects with TLS. The time-out applies to each step and to each later read. */
   public static HeldConnection open(String host, int port, Duration timeout) throws IOException {
+    return open(TLS, host, port, timeout);
+  }
+
+  /** The same for thousands at a time, because Conscrypt needs two more open files for each. */
+  public static HeldConnection openOneOfMany(String host, int port, Duration timeout)
+      throws IOException {
+    return open(JDK_TLS, host, port, timeout);
+  }
+
+  private static HeldConnection open(SSLContext tls, String host, int port, Duration timeout)
+      throws IOException {
     var plain = new Socket();
     try {
       int millis = Math.toIntExact(timeout.toMillis());
@@ -40,7 +52,7 @@ public final class HeldConnection implements AutoCloseable {
       plain.connect(new InetSocketAddress(host, port), millis);
       var secure =
           (SSLSocket)
-              TLS.getSocketFactory()
+              tls.getSocketFactory()
                   .createSocket(plain, "held-" + SERIAL.incrementAndGet(), port, true);
       secure.startHandshake();
       return new HeldConnection(secure, host);

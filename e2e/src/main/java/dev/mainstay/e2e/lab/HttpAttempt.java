@@ -178,6 +178,10 @@ final class HttpAttempt implements AutoCloseable {
 
   // Trusts all certificates, because the probe only measures whether a server answers.
   static SSLContext trustAll() {
+    return trustAll(Conscrypt.isAvailable());
+  }
+
+  static SSLContext trustAll(boolean conscrypt) {
     X509TrustManager everybody =
         new X509TrustManager() {
           @Override
@@ -195,7 +199,7 @@ final class HttpAttempt implements AutoCloseable {
       // With Conscrypt a handshake takes a third of the CPU time. At 200 handshakes per second the
       // JDK's implementation would need the cores that the measured servers need.
       SSLContext context =
-          Conscrypt.isAvailable()
+          conscrypt
               ? SSLContext.getInstance("TLSv1.3", Conscrypt.newProvider())
               : SSLContext.getInstance("TLSv1.3");
       context.init(null, new TrustManager[] {everybody}, null);

@@ -119,9 +119,8 @@ public final class ScaleMain {
     try (var watches = new HeldWatches(cluster.virtualIp(0), Mainstay.PORT, token, WATCHES)) {
       double probes = keepaliveProbes(PERIOD);
       row(
-          "keepalive probes a second, with "
-              + (watches.opened() - watches.lost())
-              + " quiet watches",
+          "keepalive probes a second; of %d quiet watches, %d opened and %d were lost"
+              .formatted(WATCHES, watches.opened(), watches.lost()),
           probes,
           without);
     }
