@@ -143,7 +143,9 @@ public record StatusView(
                         EndpointPage.answer(a, now),
                         EndpointReport.isStale(a.askedAt(), now)
                             ? Mark.UNKNOWN
-                            : Mark.of(a.answering())),
+                            : Mark.of(
+                                a.answering()
+                                    && EndpointPage.fullHolder(a, endpoint.nodes()).isEmpty())),
                     EndpointPage.remarks(a, endpoint.nodes())));
   }
 

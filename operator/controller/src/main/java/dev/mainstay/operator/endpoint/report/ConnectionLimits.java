@@ -37,13 +37,20 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
     for (Map.Entry<String, NodeReport> node : new TreeMap<>(reports).entrySet()) {
       ConnectionLoad load = node.getValue().connectionLoad();
       if (load != null && !node.getValue().held().isEmpty() && (load.full() || !onlyFull)) {
-        return Optional.of(message(node.getKey(), load));
+        return Optional.of(message(node.getKey(), load, maxConnections));
       }
     }
     return Optional.empty();
   }
 
-  private String message(String node, ConnectionLoad load) {
+  /** For the status page. Empty unless the node is full. */
+  static Optional<String> full(String node, NodeReport report) {
+    return Optional.ofNullable(report.connectionLoad())
+        .filter(ConnectionLoad::full)
+        .map(load -> message(node, load, load.limit()));
+  }
+
+  private static String message(String node, ConnectionLoad load, int maxConnections) {
     String state =
         load.full()
             ? "Each HAProxy on %s has its maximum of %d client connections, so new ones wait."

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,9 +74,22 @@ public final class EndpointPage {
             .formatted(down == null ? "" : ", for " + age(down, now), holder);
   }
 
+  /** Present if the address answers on the probe port, while new clients wait. */
+  public static Optional<String> fullHolder(Address address, List<Node> all) {
+    return all.stream()
+        .filter(node -> node.held().contains(address.address()))
+        .flatMap(
+            node ->
+                Optional.ofNullable(node.report())
+                    .flatMap(report -> ConnectionLimits.full(node.name(), report))
+                    .stream())
+        .findFirst();
+  }
+
   /** Problems with the address; empty if there are none. */
   public static List<String> remarks(Address address, List<Node> all) {
     List<String> remarks = new ArrayList<>();
+    fullHolder(address, all).ifPresent(remarks::add);
     for (Node node : all) {
       if (node.partialFailure() != null) {
         remarks.add(PartialFailures.message(node.name(), node.partialFailure()));

@@ -2,16 +2,20 @@ package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.testing.Addresses.VIP;
 import static dev.mainstay.operator.testing.Addresses.ip;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.testing.Golden;
+import dev.mainstay.operator.web.StatusView;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,6 +73,11 @@ class EndpointPageTest {
             Map.of(VIP, answering("cp-1"), SECOND, new AddressView(null, false, NOW, null)),
             List.of(node("cp-1", 3, VIP), node("cp-2", 3, SECOND))));
     views.put(
+        "holder-is-full",
+        view(
+            Map.of(VIP, answering("cp-2")),
+            List.of(full(node("cp-1", 3)), full(node("cp-2", 3, VIP)), node("cp-3", 3))));
+    views.put(
         "prober-stands-still",
         view(
             Map.of(VIP, new AddressView("cp-1", true, NOW.minusSeconds(40), null)),
@@ -82,6 +91,19 @@ class EndpointPageTest {
     }
     golden.expect("no-endpoint.txt", EndpointPage.of(List.of(), NOW));
     golden.expectNoOtherFiles();
+  }
+
+  @Test
+  void browserMarksTheAddressOfFullHolder() {
+    // Given
+    var view = view(Map.of(VIP, answering("cp-1")), List.of(full(node("cp-1", 3, VIP))));
+    var report = EndpointReport.of("main", view, List.of(), NOW);
+
+    // When
+    var page = StatusView.of("cp-1", "", List.of(report), List.of(), PoolPage.EMPTY, NOW, "");
+
+    // Then
+    assertThat(page.addresses().getFirst().answer().mark()).isEqualTo(StatusView.Mark.BAD);
   }
 
   private static EndpointView view(Map<IpAddress, AddressView> addresses, List<NodeSight> nodes) {
@@ -102,6 +124,11 @@ class EndpointPageTest {
 
   private static Transition moved(String from, String to, int outage, Duration ago) {
     return new Transition(VIP, from, to, NOW.minus(ago), outage, outage / 25, "cp-4");
+  }
+
+  private static NodeSight full(NodeSight node) {
+    return new NodeSight(
+        node.node(), node.report().withConnectionLoad(new ConnectionLoad(8000, true)), NOW, 0);
   }
 
   /** A healthy node whose kernel has these addresses. */
