@@ -74,7 +74,7 @@ public record CrdCheck(
             ("CustomResourceDefinition %s is older than this operator. It lacks %s%s, so the API server"
                     + " does not store that, and the status may no longer be updated. Apply the CRDs of"
                     + " the operator's release; its"
-                    + " chart does that with crds.enabled=true.")
+                    + " chart does that with crds.enabled=true. Then apply your resources again.")
                 .formatted(
                     name,
                     missing.getFirst(),
