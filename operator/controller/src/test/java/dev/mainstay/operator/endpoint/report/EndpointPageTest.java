@@ -106,6 +106,19 @@ class EndpointPageTest {
     assertThat(page.addresses().getFirst().answer().mark()).isEqualTo(StatusView.Mark.BAD);
   }
 
+  @Test
+  void holderThatOnlyNearsItsLimitGetsNoRemark() {
+    // Given
+    NodeSight holder = withLoad(node("cp-1", 3, VIP), new ConnectionLoad(8000, false));
+    var view = view(Map.of(VIP, answering("cp-1")), List.of(holder));
+
+    // When
+    var report = EndpointReport.of("main", view, List.of(), NOW);
+
+    // Then
+    assertThat(EndpointPage.remarks(report.addresses().getFirst(), report.nodes())).isEmpty();
+  }
+
   private static EndpointView view(Map<IpAddress, AddressView> addresses, List<NodeSight> nodes) {
     return new EndpointView(addresses, sights(nodes.toArray(NodeSight[]::new)), List.of());
   }
@@ -127,8 +140,11 @@ class EndpointPageTest {
   }
 
   private static NodeSight full(NodeSight node) {
-    return new NodeSight(
-        node.node(), node.report().withConnectionLoad(new ConnectionLoad(8000, true)), NOW, 0);
+    return withLoad(node, new ConnectionLoad(8000, true));
+  }
+
+  private static NodeSight withLoad(NodeSight node, ConnectionLoad load) {
+    return new NodeSight(node.node(), node.report().withConnectionLoad(load), NOW, 0);
   }
 
   /** A healthy node whose kernel has these addresses. */
