@@ -34,7 +34,7 @@ class NetworkFaultsE2E {
   private static final String NAME = "faults";
   private static final int PORT = 7446;
   private static final String BRIDGE = "second";
-  private static final String QUOTA = "no-more-pods";
+  private static final String POLICY = "no-more-pods";
   private static final Duration SHORT = Duration.ofSeconds(90);
 
   /** By node, Docker's interface. */
@@ -102,11 +102,11 @@ class NetworkFaultsE2E {
     awaitReady("the second network is back");
   }
 
-  /** A quota keeps kube-vip from starting, as an image would that takes long to pull. */
+  /** A policy keeps kube-vip from starting, as an image would that takes long to pull. */
   private void addressesAreKeptForKubeVipWithStrictArp() {
     // Given
     everywhere("sysctl -qw net.ipv4.conf.all.arp_ignore=1");
-    kubectl("create", "quota", QUOTA, "--hard=pods=0");
+    refusePods();
 
     // When
     mainstay.change(NAME, "{\"provider\":\"KubeVip\"}");
@@ -125,6 +125,8 @@ class NetworkFaultsE2E {
           .as("reach %s, which %s have", address, holders(address))
           .allMatch(node -> reaches(node, address));
     }
+    assertThat(kubectl("get", "pods", "-o", "name"))
+        .doesNotContain(NAME + "-vip-0-", NAME + "-vip-1-");
   }
 
   private void kubeVipTakesBothAddresses() {
@@ -231,8 +233,34 @@ class NetworkFaultsE2E {
     return cluster.kernelHolders(address, cluster.nodes());
   }
 
+  /** Dry runs pass, because a rollout does not begin if its dry run is refused. */
+  private void refusePods() {
+    cluster.apply(
+        """
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: %1$s}
+        spec:
+          matchConstraints:
+            resourceRules:
+              - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
+          validations:
+            - expression: request.dryRun || request.namespace != '%2$s'
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: %1$s}
+        spec: {policyName: %1$s, validationActions: [Deny]}
+        """
+            .formatted(POLICY, Mainstay.NAMESPACE));
+  }
+
   private void allowPods() {
-    kubectl("delete", "quota", QUOTA, "--ignore-not-found");
+    kubectl(
+        "delete",
+        "validatingadmissionpolicybinding,validatingadmissionpolicy",
+        POLICY,
+        "--ignore-not-found");
   }
 
   private String kubectl(String... arguments) {
