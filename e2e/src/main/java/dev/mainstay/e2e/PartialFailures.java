@@ -83,13 +83,15 @@ public record PartialFailures(Mainstay mainstay) {
   }
 
   private boolean isDemoted(LabNode node) {
+    return agentStatus(node).path("partialFailures").findValuesAsText("demoted").contains("true");
+  }
+
+  /** Asks the node's agent over loopback. */
+  public JsonNode agentStatus(LabNode node) {
     return mainstay
         .cluster()
         .exec(node, "curl", "-sSf", "-m", "20", "http://127.0.0.1:9444/status")
-        .json("the agent's status on " + node.name())
-        .path("partialFailures")
-        .findValuesAsText("demoted")
-        .contains("true");
+        .json("the agent's status on " + node.name());
   }
 
   /**

@@ -72,12 +72,7 @@ class FullNodesE2E {
           .isEqualTo("ConnectionLimit");
       for (LabNode node : cluster.nodes()) {
         assertThat(mainstay.replicas().page(node, "/")).contains(holder.name() + " " + FULL);
-        assertThat(
-                cluster
-                    .exec(node, "curl", "-sSf", "-m", "20", "http://127.0.0.1:9444/status")
-                    .json("the agent's status on " + node.name())
-                    .at("/connectionLoad/full")
-                    .asBoolean())
+        assertThat(failures.agentStatus(node).at("/connectionLoad/full").asBoolean())
             .as(node.name() + " is full")
             .isTrue();
       }
