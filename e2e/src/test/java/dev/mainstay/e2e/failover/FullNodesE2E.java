@@ -18,9 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every HAProxy is full, and so is its backlog. To the other nodes, that looks like a firewall. */
 @RequiresDocker
@@ -28,23 +29,24 @@ import org.junit.jupiter.api.Test;
 class FullNodesE2E {
   private static final String NAME = "full";
   private static final int LIMIT = 100;
-  private static final int HAPROXY_PORT = 9440;
   private static final String FULL = "has its maximum of " + LIMIT + " client connections";
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** Twice the time within which a node with a partial failure must be demoted. */
   private static final Duration FAULT = TwelveRequests.GRACE.multipliedBy(2);
 
-  @AfterAll
-  static void remove() {
+  @AfterEach
+  void remove() {
     KubeadmCluster.remove(NAME);
   }
 
-  @Test
-  void nothingMovesAndTheReportEndsWithTheLoad() throws Exception {
+  /** Only where the API servers have another port do the other agents' probes meet HAProxy. */
+  @ParameterizedTest(name = "API servers on {0}, HAProxy on {1}")
+  @CsvSource({"7443, 6443", "6443, 9440"})
+  void nothingMovesAndTheReportEndsWithTheLoad(int apiPort, int haproxyPort) throws Exception {
     // Given
     SharedCluster.remove();
-    Mainstay mainstay = Mainstay.start(NAME);
+    Mainstay mainstay = Mainstay.start(Mainstay.threeNodes(NAME).apiPort(apiPort));
     KubeadmCluster cluster = mainstay.cluster();
     var failures = new PartialFailures(mainstay);
     mainstay.awaitSettled(3, 1, LONG);
@@ -55,17 +57,20 @@ class FullNodesE2E {
     List<HeldWatches> watches = new ArrayList<>();
     List<HostileClients> waiting = new ArrayList<>();
     try {
-      // When
-      for (LabNode node : cluster.nodes()) {
-        watches.add(new HeldWatches(node.address(), HAPROXY_PORT, token, 2 * LIMIT));
-        waiting.add(HostileClients.begin(node.address(), HAPROXY_PORT, 2 * LIMIT, PAUSE));
-      }
+      // The holder alone comes first, because only nodes with room can accuse it.
+      for (List<LabNode> filled : List.of(List.of(holder), cluster.others(holder))) {
+        // When
+        for (LabNode node : filled) {
+          watches.add(new HeldWatches(node.address(), haproxyPort, token, 2 * LIMIT));
+          waiting.add(HostileClients.begin(node.address(), haproxyPort, 2 * LIMIT, PAUSE));
+        }
 
-      // Then
-      for (Instant end = Instant.now().plus(FAULT); Instant.now().isBefore(end); ) {
-        Waiting.sleep(PAUSE);
-        assertThat(failures.demoted()).as("demoted nodes").isEmpty();
-        assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(holder.name());
+        // Then
+        for (Instant end = Instant.now().plus(FAULT); Instant.now().isBefore(end); ) {
+          Waiting.sleep(PAUSE);
+          assertThat(failures.demoted()).as("demoted nodes").isEmpty();
+          assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(holder.name());
+        }
       }
       assertThat(watches).allMatch(open -> open.opened() > LIMIT && open.lost() == 0);
       assertThat(Conditions.find(failures.status(), "Available").path("reason").asText())
@@ -75,6 +80,9 @@ class FullNodesE2E {
         assertThat(failures.agentStatus(node).at("/connectionLoad/full").asBoolean())
             .as(node.name() + " is full")
             .isTrue();
+        assertThat(cluster.exec(node, "nstat", "-asz", "TcpExtListenOverflows").orThrow("nstat"))
+            .as("handshakes that a full backlog dropped on " + node.name())
+            .containsPattern("Overflows +[1-9]");
       }
     } finally {
       // When
