@@ -101,8 +101,9 @@ public record BackupPlanner(
     if (failure != null) {
       return sinceAttempt(retry(failure.count()));
     }
-    if (last == null) {
-      return sinceAttempt(FIRST_RETRY);
+    // Also for a drained node, which may never return.
+    if (last == null || noReadyNodeHasABackup()) {
+      return sinceAttempt(FIRST_RETRY) || extraDue();
     }
     Duration interval =
         cluster.voterMissing() && interval().compareTo(WITH_VOTER_MISSING) < 0
@@ -118,6 +119,11 @@ public record BackupPlanner(
         || (Times.passed(last.time(), interval, now)
             && sinceAttempt(FIRST_RETRY)
             && !Times.past(last.time(), now).equals(Instant.EPOCH));
+  }
+
+  private boolean noReadyNodeHasABackup() {
+    return status.nodes().stream()
+        .noneMatch(node -> node.newest() != null && cluster.ready().contains(node.name()));
   }
 
   private boolean extraDue() {

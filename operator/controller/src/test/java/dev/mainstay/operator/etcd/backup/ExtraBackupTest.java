@@ -84,6 +84,26 @@ class ExtraBackupTest {
     assertThat(cluster.condition("BackupCurrent").contains(UNREACHABLE)).isEqualTo(extra == 0);
   }
 
+  /** Cluster API drains a node, and then deletes its machine. */
+  @Test
+  void releasedNodeWithTheOnlyBackupsCausesOne() {
+    // Given
+    var permit = new Permit("cp-3", "uid", "boot", "", Permit.RELEASED);
+    var gone = List.of(new Gone("cp-3", "boot"));
+    cluster.guard = new GuardStatus("Guarded", "", null, null, permit, null, gone, null);
+    cluster.pods.fullNodes = List.of("cp-1", "cp-2");
+    assertThat(cluster.minutes(8).status().last().node()).isEqualTo("cp-3");
+    cluster.pods.fullNodes = List.of();
+    cluster.pods.created.clear();
+
+    // When
+    cluster.prober.sim.set(2, Fate.DOWN);
+
+    // Then
+    assertThat(cluster.minutes(2).status().last().node()).isNotEqualTo("cp-3");
+    assertThat(cluster.minutes(10).pods.backups()).hasSize(1);
+  }
+
   @Test
   void itNeedsAQuorum() {
     // When
