@@ -4,6 +4,8 @@ import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.Adoption;
 import dev.mainstay.operator.agent.addresses.Reannouncement;
 import dev.mainstay.operator.agent.addresses.Takeover;
+import dev.mainstay.operator.agent.addresses.UnawarePeerWatch;
+import dev.mainstay.operator.agent.addresses.VacancyWatch;
 import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.config.ConfigLoader;
 import dev.mainstay.operator.agent.handover.HandoverToKeepalived;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The work of the agent. It accepts configurations for keepalived, watches keepalived itself, and
@@ -68,6 +71,8 @@ public final class Agent {
   private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
   private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
   private final Reannouncement reannouncement = new Reannouncement();
+  private final UnawarePeerWatch unawarePeers;
+  private final VacancyWatch vacancies;
   private final ReportBuilder report;
   private Map<String, LoadBalancer> loadBalancers = Map.of();
   private ConnectionLoads loads = ConnectionLoads.NONE;
@@ -87,7 +92,13 @@ public final class Agent {
     }
   }
 
-  public Agent(Machine machine, ConfigFolder source, HostFiles host, SourceWatch sources, Arp arp) {
+  /** {@code arp}: makes a socket for each rule, because each one reads its own replies. */
+  public Agent(
+      Machine machine,
+      ConfigFolder source,
+      HostFiles host,
+      SourceWatch sources,
+      Supplier<Arp> arp) {
     this.machine = machine;
     this.source = source;
     this.host = host;
@@ -102,7 +113,9 @@ public final class Agent {
     this.watchdog =
         new KeepalivedWatchdog(
             machine.label(), "keepalived.conf", KeepalivedWatchdog.ASK_EVERY_MILLIS);
-    this.addresses = new AddressGuard(machine, arp, watchdog, executor::carryOut);
+    this.addresses = new AddressGuard(machine, arp.get(), watchdog, executor::carryOut);
+    this.unawarePeers = new UnawarePeerWatch(arp.get(), machine.log());
+    this.vacancies = new VacancyWatch(source::all, arp.get(), machine.log());
     this.inotify = new InotifyShortage(machine);
     this.report = new ReportBuilder(source.node());
     adoption.resume(observe());
@@ -118,15 +131,16 @@ public final class Agent {
     NodeSnapshot snapshot = observe();
     part(() -> executor.carryOut(shutdown.next(snapshot, machine.label())));
     part(() -> guard(snapshot));
-    part(() -> sources.observe(snapshot.links()));
+    part(() -> watchSources(snapshot));
     boolean tracks = watchdog.fault().isEmpty() && snapshot.active().hasPeers();
     part(() -> inotify.next(snapshot.keepalived().parent(), tracks));
     part(() -> lend(snapshot));
     part(() -> redirect.next(snapshot));
     part(() -> standIn(redirect.standsIn(snapshot)));
     part(() -> executor.carryOut(reannouncement.next(snapshot, watchdog.fault())));
+    NodeReport now = report(snapshot).withConnectionLoad(loads.load());
     return new Findings(
-        report(snapshot).withConnectionLoad(loads.load()),
+        now.withVacant(vacancies.next(now, snapshot.links(), snapshot.millis())),
         snapshot.backends(),
         host.acceptedTokens());
   }
@@ -177,6 +191,12 @@ public final class Agent {
                 .isEmpty(),
         others -> kubeVip.next(snapshot, machine.label(), others),
         others -> lastResort.next(snapshot, others));
+  }
+
+  private void watchSources(NodeSnapshot snapshot) {
+    sources.yieldIn(
+        unawarePeers.next(snapshot.active().all(), snapshot.links(), snapshot.millis()));
+    sources.observe(snapshot.links());
   }
 
   private void askLoadBalancers() {

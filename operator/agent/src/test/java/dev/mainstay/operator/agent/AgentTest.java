@@ -51,7 +51,7 @@ class AgentTest {
             new ConfigFolder(vip, "cp-1"),
             new HostFiles(folder.resolve("accepted"), folder.resolve("kubelet.conf")),
             new SourceWatch(machine, _ -> {}),
-            new FakeArp(node));
+            () -> new FakeArp(node));
   }
 
   private void tell(String name, int generation) throws IOException {

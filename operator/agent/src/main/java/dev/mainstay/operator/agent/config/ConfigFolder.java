@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The volume with the keepalived configurations of all nodes, which the kubelet updates. */
@@ -47,6 +48,13 @@ public record ConfigFolder(Path folder, String node) {
     return others().stream()
         .map(NodeConfig::read)
         .anyMatch(other -> other.awaitedPort().isEmpty() && other.has(vip.address()));
+  }
+
+  /** The configurations of all nodes. */
+  public List<NodeConfig> all() {
+    return Stream.concat(Stream.ofNullable(text()), others().stream())
+        .map(NodeConfig::read)
+        .toList();
   }
 
   private List<String> others() {

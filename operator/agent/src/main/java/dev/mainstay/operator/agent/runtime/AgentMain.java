@@ -75,7 +75,7 @@ public final class AgentMain {
             new HostFiles(
                 root.resolve("etc/mainstay/token/accepted"), root.resolve("host/kubelet.conf")),
             sources,
-            new LinuxArp());
+            LinuxArp::new);
     figures = new Figures(version);
     pages =
         new NodePages(

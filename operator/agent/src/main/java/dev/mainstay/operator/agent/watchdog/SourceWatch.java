@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,7 @@ public final class SourceWatch {
   private final Consumer<List<Link>> listener;
   private final SourceLoss loss = new SourceLoss();
   private boolean excluded;
+  private Set<IpAddress> yielded = Set.of();
 
   /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
   public SourceWatch(Host machine, Consumer<List<Link>> listener) {
@@ -53,18 +55,30 @@ public final class SourceWatch {
     }
   }
 
+  /** Neither must a node in the networks of these source addresses, where it yields to a peer. */
+  public synchronized void yieldIn(Set<IpAddress> sources) {
+    yielded = sources;
+  }
+
   private void tell(IpAddress address, boolean lost, List<Link> links) {
     try {
-      if (machine.files().sourceLost(address, lost || excluded)) {
-        String state =
-            lost
-                ? SourceLoss.cause(address, links)
-                : excluded ? "not used while this node is excluded" : "back";
+      String unused = unused(address);
+      if (machine.files().sourceLost(address, lost || !unused.isEmpty())) {
+        String state = lost ? SourceLoss.cause(address, links) : unused.isEmpty() ? "back" : unused;
         machine.log("VRRP source address %s is %s".formatted(address, state));
       }
     } catch (IOException e) {
       machine.log("cannot write keepalived's track file for %s: %s".formatted(address, e));
     }
+  }
+
+  private String unused(IpAddress source) {
+    if (excluded) {
+      return "not used while this node is excluded";
+    }
+    return yielded.contains(source)
+        ? "not used while a node that does not know this one has the virtual IP"
+        : "";
   }
 
   /** Looks whenever an address changes. Returns if the kernel cannot be watched any more. */

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -100,7 +101,8 @@ public final class ConfigBuilder {
   public String text() {
     var head =
         new Head("main", node, generation, takeoverMillis, new Ports(6443, 6443, redirected), 0);
-    return new NodeConfig(head, awaited, vips, takes, List.of(), keeps, List.of(9441), vrrp, false)
+    return new NodeConfig(
+            head, awaited, vips, takes, List.of(), keeps, List.of(9441), vrrp, false, Map.of())
         .text();
   }
 

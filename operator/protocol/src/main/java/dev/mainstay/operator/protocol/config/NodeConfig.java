@@ -2,10 +2,14 @@ package dev.mainstay.operator.protocol.config;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What the operator tells one node. As a text it is a keepalived.conf that begins with comments for
@@ -20,6 +24,9 @@ import java.util.function.Predicate;
  * @param healthPorts of the load balancers that keepalived checks
  * @param vrrp keepalived's instances, one for each virtual IP; none with kube-vip
  * @param detectsPartialFailures whether the agent demotes this node while it only half works
+ * @param unaware by virtual IP, the source addresses of nodes that may run keepalived without
+ *     knowing this node. They would ignore it, so it yields while one of them answers for the
+ *     address
  */
 public record NodeConfig(
     Head head,
@@ -30,8 +37,10 @@ public record NodeConfig(
     List<Keep> keeps,
     List<Integer> healthPorts,
     List<Vrrp> vrrp,
-    boolean detectsPartialFailures) {
+    boolean detectsPartialFailures,
+    Map<IpAddress, List<IpAddress>> unaware) {
   public NodeConfig {
+    unaware = Map.copyOf(unaware);
     vips = List.copyOf(vips);
     takes = List.copyOf(takes);
     peers = List.copyOf(peers);
@@ -115,6 +124,20 @@ public record NodeConfig(
     public Vrrp {
       peers = List.copyOf(peers);
     }
+
+    private Vrrp withPeers(List<IpAddress> more) {
+      List<IpAddress> all = Stream.concat(peers.stream(), more.stream()).distinct().toList();
+      return new Vrrp(
+          address,
+          nic,
+          label,
+          routerId,
+          priority,
+          preemptDelaySeconds,
+          intervalMillis,
+          source,
+          all);
+    }
   }
 
   /** A configuration with which keepalived moves the addresses. */
@@ -131,14 +154,24 @@ public record NodeConfig(
         List.of(),
         healthPorts,
         vrrp,
-        detectsPartialFailures);
+        detectsPartialFailures,
+        Map.of());
   }
 
   /** A configuration with which another program moves them, and the agent only watches. */
   public static NodeConfig ofNetworks(
       Head head, List<Vip> vips, List<Peers> peers, List<Keep> keeps) {
     return new NodeConfig(
-        head, OptionalInt.empty(), vips, List.of(), peers, keeps, List.of(), List.of(), false);
+        head,
+        OptionalInt.empty(),
+        vips,
+        List.of(),
+        peers,
+        keeps,
+        List.of(),
+        List.of(),
+        false,
+        Map.of());
   }
 
   /**
@@ -179,7 +212,8 @@ public record NodeConfig(
             keeps,
             healthPorts,
             vrrp,
-            detectsPartialFailures);
+            detectsPartialFailures,
+            unaware);
     return same.text().equals(stored) ? same : this;
   }
 
@@ -193,7 +227,57 @@ public record NodeConfig(
         keeps,
         healthPorts,
         vrrp,
-        detectsPartialFailures);
+        detectsPartialFailures,
+        unaware);
+  }
+
+  /**
+   * The same with these {@link #unaware} nodes. They are peers too, in case they know this node.
+   */
+  public NodeConfig withUnaware(Function<Vrrp, List<IpAddress>> sources) {
+    Map<IpAddress, List<IpAddress>> all = new HashMap<>();
+    vrrp.forEach(instance -> all.put(instance.address(), sources.apply(instance)));
+    List<Vrrp> extended =
+        vrrp.stream()
+            .map(one -> one.withPeers(all.getOrDefault(one.address(), List.of())))
+            .toList();
+    all.values().removeIf(List::isEmpty);
+    return new NodeConfig(
+        head,
+        awaitedPort,
+        vips,
+        takes,
+        peers,
+        keeps,
+        healthPorts,
+        extended,
+        detectsPartialFailures,
+        all);
+  }
+
+  /** The same for keepalived with these ports, and only those virtual IPs that are among these. */
+  public NodeConfig limitedTo(Ports ports, Collection<IpAddress> addresses) {
+    return new NodeConfig(
+        new Head(
+            head.endpoint,
+            head.node,
+            head.generation,
+            head.takeoverMillis,
+            ports,
+            head.lifetimeSeconds),
+        awaitedPort,
+        vips.stream().filter(vip -> addresses.contains(vip.address())).toList(),
+        takes,
+        peers,
+        keeps,
+        healthPorts,
+        vrrp.stream().filter(instance -> addresses.contains(instance.address())).toList(),
+        detectsPartialFailures,
+        unaware);
+  }
+
+  public List<IpAddress> unaware(IpAddress address) {
+    return unaware.getOrDefault(address, List.of());
   }
 
   public boolean has(IpAddress address) {

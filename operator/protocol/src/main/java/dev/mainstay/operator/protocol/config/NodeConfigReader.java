@@ -1,5 +1,7 @@
 package dev.mainstay.operator.protocol.config;
 
+import static dev.mainstay.operator.protocol.config.ConfigWord.word;
+
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
@@ -9,7 +11,9 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -70,7 +74,16 @@ final class NodeConfigReader {
             .filter(port -> port > 0)
             .toList(),
         instances(lines),
-        all(lines, "detect-partial-failures").findAny().isPresent());
+        all(lines, "detect-partial-failures").findAny().isPresent(),
+        unaware(lines));
+  }
+
+  private static Map<IpAddress, List<IpAddress>> unaware(List<Line> lines) {
+    Map<IpAddress, List<IpAddress>> found = new HashMap<>();
+    all(lines, "unaware")
+        .flatMap(line -> peers(line).stream())
+        .forEach(nodes -> found.put(nodes.address(), nodes.others()));
+    return found;
   }
 
   private static Head head(List<Line> lines) {

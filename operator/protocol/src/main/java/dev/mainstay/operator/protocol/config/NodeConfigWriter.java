@@ -16,6 +16,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -97,19 +98,22 @@ final class NodeConfigWriter {
     }
     for (Peers peers : config.peers()) {
       if (peers.address().equals(vip.address())) {
-        ConfigWord others = list(word(","), peers.others().stream().map(ConfigWord::address));
         file.line(
-            word("# mainstay peers"),
-            address,
-            source(peers.source()),
-            joined(word("others="), others));
+            word("# mainstay peers"), address, source(peers.source()), others(peers.others()));
       }
+    }
+    if (!config.unaware(vip.address()).isEmpty()) {
+      file.line(word("# mainstay unaware"), address, others(config.unaware(vip.address())));
     }
     for (Keep keep : config.keeps()) {
       if (keep.address().equals(vip.address())) {
         file.line(word("# mainstay keep"), address, nic, source(keep.source()));
       }
     }
+  }
+
+  private static ConfigWord others(List<IpAddress> sources) {
+    return joined(word("others="), list(word(","), sources.stream().map(ConfigWord::address)));
   }
 
   private static ConfigWord source(IpAddress source) {

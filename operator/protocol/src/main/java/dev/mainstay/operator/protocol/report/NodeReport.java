@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param blockedPeers addresses of running nodes that have long accepted none of this node's
  *     handshakes with the clients' port
  * @param connectionLoad null while the node has few client connections, and from an older agent
+ * @param vacant by virtual IP that the node cannot hold as it is configured, whether no machine has
+ *     answered its probes for ten seconds; without addresses that it does not probe
  */
 public record NodeReport(
     String node,
@@ -52,7 +54,8 @@ public record NodeReport(
     @Nullable List<String> drained,
     List<PartialFailure> partialFailures,
     List<IpAddress> blockedPeers,
-    @Nullable ConnectionLoad connectionLoad) {
+    @Nullable ConnectionLoad connectionLoad,
+    Map<IpAddress, Boolean> vacant) {
   public NodeReport {
     node = node == null ? "" : node;
     vrrp = vrrp == null ? List.of() : List.copyOf(vrrp);
@@ -62,6 +65,7 @@ public record NodeReport(
     woken = woken == null ? Map.of() : Map.copyOf(woken);
     alsoAnswering = alsoAnswering == null ? Map.of() : Map.copyOf(alsoAnswering);
     alsoAnswering.values().forEach(machines -> machines.forEach(Objects::requireNonNull));
+    vacant = vacant == null ? Map.of() : Map.copyOf(vacant);
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
     drained = drained == null ? null : List.copyOf(drained);
     partialFailures = partialFailures == null ? List.of() : List.copyOf(partialFailures);
@@ -93,7 +97,8 @@ public record NodeReport(
         null,
         List.of(),
         List.of(),
-        null);
+        null,
+        Map.of());
   }
 
   /**
@@ -260,11 +265,15 @@ public record NodeReport(
   public NodeReport withBackendsDown(Collection<String> nodes) {
     Map<String, LoadBalancer> changed = new TreeMap<>(loadBalancers);
     changed.replaceAll((_, one) -> one.withDown(nodes));
-    return withServers(vrrp, changed, drained, connectionLoad);
+    return withServers(vrrp, changed, drained, connectionLoad, vacant);
   }
 
   public NodeReport withConnectionLoad(@Nullable ConnectionLoad load) {
-    return withServers(vrrp, loadBalancers, drained, load);
+    return withServers(vrrp, loadBalancers, drained, load, vacant);
+  }
+
+  public NodeReport withVacant(Map<IpAddress, Boolean> addresses) {
+    return withServers(vrrp, loadBalancers, drained, connectionLoad, addresses);
   }
 
   /** {@code withdrawn}: whether this node has stopped announcing its addresses by BGP. */
@@ -273,14 +282,16 @@ public record NodeReport(
         withdrawn ? vrrp.stream().map(Vrrp::withdrawn).toList() : vrrp,
         loadBalancers,
         List.copyOf(nodes),
-        connectionLoad);
+        connectionLoad,
+        vacant);
   }
 
   private NodeReport withServers(
       List<Vrrp> instances,
       Map<String, LoadBalancer> twins,
       @Nullable List<String> drainedNodes,
-      @Nullable ConnectionLoad load) {
+      @Nullable ConnectionLoad load,
+      Map<IpAddress, Boolean> vacancies) {
     return new NodeReport(
         node,
         instances,
@@ -296,7 +307,8 @@ public record NodeReport(
         drainedNodes,
         partialFailures,
         blockedPeers,
-        load);
+        load,
+        vacancies);
   }
 
   private NodeReport with(
@@ -321,7 +333,8 @@ public record NodeReport(
         drained,
         failures,
         blocked,
-        connectionLoad);
+        connectionLoad,
+        vacant);
   }
 
   public Optional<Vrrp> vrrp(IpAddress address) {

@@ -35,6 +35,7 @@ public final class NodeReportWriter {
             "partialFailures", report.partialFailures().isEmpty() ? null : report.partialFailures())
         .with("blockedPeers", report.blockedPeers().isEmpty() ? null : report.blockedPeers())
         .with("connectionLoad", report.connectionLoad())
+        .with("vacant", report.vacant().isEmpty() ? null : report.vacant())
         .toString();
   }
 

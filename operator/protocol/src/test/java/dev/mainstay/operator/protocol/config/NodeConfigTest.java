@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
@@ -150,7 +151,10 @@ class NodeConfigTest {
         some(random, keeps),
         keepalived ? List.of(9441, 9442) : List.of(),
         keepalived ? vrrp : List.of(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        some(random, peers).stream()
+            .filter(nodes -> !nodes.others().isEmpty())
+            .collect(Collectors.toMap(Peers::address, Peers::others)));
   }
 
   private static OptionalInt maybe(Random random, int from, int below) {
