@@ -123,6 +123,9 @@ spec:
         - mountPath: "/etc/mainstay/lb"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/mainstay/servers"
+          name: "servers"
+          readOnly: true
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
@@ -173,6 +176,9 @@ spec:
         - mountPath: "/etc/mainstay/lb"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/mainstay/servers"
+          name: "servers"
+          readOnly: true
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
@@ -185,6 +191,12 @@ spec:
           defaultMode: 420
           name: "mainstay-main-lb-0123456789"
         name: "config"
+      - name: "servers"
+        projected:
+          defaultMode: 420
+          sources:
+          - configMap:
+              name: "mainstay-main-lb-servers"
       - configMap:
           defaultMode: 420
           name: "kube-root-ca.crt"

@@ -113,6 +113,9 @@ spec:
         - mountPath: "/etc/mainstay/lb"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/mainstay/servers"
+          name: "servers"
+          readOnly: true
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
@@ -165,6 +168,9 @@ spec:
         - mountPath: "/etc/mainstay/lb"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/mainstay/servers"
+          name: "servers"
+          readOnly: true
         - mountPath: "/etc/mainstay/ca"
           name: "ca"
           readOnly: true
@@ -177,6 +183,12 @@ spec:
           defaultMode: 420
           name: "mainstay-edge-lb-0123456789"
         name: "config"
+      - name: "servers"
+        projected:
+          defaultMode: 420
+          sources:
+          - configMap:
+              name: "mainstay-edge-lb-servers"
       - configMap:
           defaultMode: 420
           name: "kube-root-ca.crt"

@@ -6,7 +6,7 @@ mkdir -p /run/mainstay /etc/mainstay/vip
 ip link add br0 type bridge
 ip link set br0 up
 for i in ${NODES:-1 2 3}; do
-  mkdir -p "/run/cp-$i/vip" "/run/cp-$i/json"
+  mkdir -p "/run/cp-$i/vip" "/run/cp-$i/json" "/run/cp-$i/shm"
   # Slower than any profile that is tested here, so that a busy machine moves nothing.
   sed 's/advert_int .*/advert_int 0.30/' "/check/cp-$i.conf" >"/run/cp-$i/keepalived.conf"
   ip netns add "cp-$i"
@@ -18,11 +18,12 @@ for i in ${NODES:-1 2 3}; do
 done
 export MAINSTAY_SLOT_BASE=9440
 
-# on NODE COMMAND...: runs it there, with files of its own below /run/mainstay and /etc/mainstay/vip
+# on NODE COMMAND...: runs it there, with files of its own below /dev/shm, /run/mainstay and /etc/mainstay/vip
 on() {
   node=$1
   shift
   NODE_NAME=$node ip netns exec "$node" sh -c '
+    mount --bind "/run/$NODE_NAME/shm" /dev/shm &&
     mount --bind "/run/$NODE_NAME/vip" /etc/mainstay/vip && mount --bind "/run/$NODE_NAME" /run/mainstay && exec "$@"' \
     sh "$@"
 }

@@ -18,6 +18,7 @@ import dev.mainstay.operator.endpoint.cluster.ServiceKeeper;
 import dev.mainstay.operator.endpoint.cluster.ServiceStore;
 import dev.mainstay.operator.endpoint.cluster.Sources;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
@@ -34,6 +35,7 @@ import dev.mainstay.operator.endpoint.report.Reporter;
 import dev.mainstay.operator.endpoint.rollout.DrainProgress;
 import dev.mainstay.operator.endpoint.rollout.NextStep;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
+import dev.mainstay.operator.endpoint.rollout.ServerListUpdate;
 import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
@@ -296,6 +298,10 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         .reminders()
         .due(Reminders.late(snapshot.nodeConfigs(), snapshot.running()))
         .forEach(node -> applier.nudge(snapshot, node));
+    state
+        .serverReminders()
+        .due(ServerListUpdate.of(snapshot, ServerList.NONE).late())
+        .forEach(node -> applier.nudgeLoadBalancers(snapshot, node));
   }
 
   private Verdict checkGates(Snapshot snapshot, EndpointPlan plan, ServiceOutcome service) {
@@ -356,7 +362,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       Snapshot snapshot, EndpointState state, EndpointPlan plan, Verdict verdict) {
     boolean refused = plan.slot() < 0 || verdict instanceof Verdict.Reject;
     Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(snapshot, plan);
-    if (refused || NextStep.waits(verdict)) {
+    if (refused || NextStep.waits(verdict, snapshot)) {
       // The numbers are not claimed, because another endpoint may have them.
       return new NextStep(
               dataPlane.provider(snapshot.spec()),

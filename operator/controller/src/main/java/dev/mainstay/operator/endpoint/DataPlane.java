@@ -1,8 +1,11 @@
 package dev.mainstay.operator.endpoint;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
+import dev.mainstay.api.v1alpha1.HAProxyKeepalived;
+import dev.mainstay.api.v1alpha1.KubeVip;
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
@@ -82,6 +85,7 @@ record DataPlane(
   Rendering rendering(Snapshot snapshot, EndpointPlan plan) {
     return new Rendering(
         plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
+        new ServerList(plan.backends()),
         provider(snapshot.spec())
             .texts(
                 snapshot, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(snapshot))));

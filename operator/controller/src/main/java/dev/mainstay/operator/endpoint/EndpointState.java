@@ -21,6 +21,7 @@ record EndpointState(
     String uid,
     GatherMemory gather,
     Reminders reminders,
+    Reminders serverReminders,
     LeavingNodes leavingNodes,
     DataPlane.Cache workloads,
     Drift drift,
@@ -38,6 +39,7 @@ record EndpointState(
     return new EndpointState(
         uid,
         new GatherMemory(nanos),
+        new Reminders(nanos),
         new Reminders(nanos),
         new LeavingNodes(nanos),
         new DataPlane.Cache(),

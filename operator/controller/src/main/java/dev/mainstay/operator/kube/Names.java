@@ -12,6 +12,10 @@ public final class Names {
     return "mainstay-" + endpoint + "-lb-" + hash;
   }
 
+  public static String loadBalancerServers(String endpoint) {
+    return "mainstay-" + endpoint + "-lb-servers";
+  }
+
   /** Of the DaemonSet and the ConfigMap of an AddressPool. */
   public static String pool(String pool) {
     return "mainstay-pool-" + pool;

@@ -238,6 +238,11 @@ public final class SnapshotBuilder {
     return this;
   }
 
+  public SnapshotBuilder configMap(ConfigMap stored) {
+    configMaps.put(stored.getMetadata().getName(), stored);
+    return this;
+  }
+
   /** A pod that runs this configuration. */
   public SnapshotBuilder running(String name, String text) {
     configMaps.put(

@@ -229,6 +229,14 @@ final class StandInNodes implements AutoCloseable {
     return nobody ? "FAULT" : node == 1 ? "MASTER" : "BACKUP";
   }
 
+  /** The id of the list of API servers, which HAProxy loads at once. */
+  private String listId() {
+    return objects
+        .get(CONFIG_MAPS, Names.loadBalancerServers("main"))
+        .map(map -> map.at("/data/servers").asText().replaceAll("(?s).*\nid (\\w+)\n.*", "$1"))
+        .orElse("");
+  }
+
   /** Report of a node's agent. */
   private String report(int node) {
     String written =
@@ -254,7 +262,11 @@ final class StandInNodes implements AutoCloseable {
       report.putObject("config").put("generation", 1).put("hash", ConfigHash.of(written));
     }
     for (String twin : List.of("a", "b")) {
-      report.withObject("/loadBalancers/" + twin).put("healthy", true).put("backendsUp", count);
+      report
+          .withObject("/loadBalancers/" + twin)
+          .put("healthy", true)
+          .put("backendsUp", count)
+          .put("configHash", listId());
     }
     report
         .putArray("interfaces")

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.rollout.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Provider;
+import dev.mainstay.operator.endpoint.rollout.WriteServers;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -16,9 +17,9 @@ import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -28,6 +29,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,6 +138,17 @@ public final class Applier {
                               node ->
                                   deleteOldHolderPod(
                                       snapshot, moves, p.planned(), node, pods.get(node))));
+      case VacantAddresses.Take t -> {
+        LOG.atWarn().addKeyValue("name", snapshot.name()).log(t.text());
+        writeConfigs(snapshot, settings, allocation, t.texts());
+      }
+      case WriteServers w -> {
+        LOG.atInfo()
+            .addKeyValue("name", snapshot.name())
+            .log("list of API servers written: {}", String.join(", ", w.list().names()));
+        apply(w.list().configMap(settings));
+        snapshot.nodes().keySet().forEach(node -> nudgeLoadBalancers(snapshot, node));
+      }
       case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
       case Step.HandOver h -> {}
       case Step.Wait w -> prune(snapshot, wanted);
@@ -254,22 +267,29 @@ public final class Applier {
    * of after a minute. The value is the time, because the same value again would be no change.
    */
   public void nudge(Snapshot snapshot, String node) {
-    Optional<Pod> pod =
-        snapshot.pods().stream()
-            .filter(p -> Component.of(p).filter(Component.VIP::equals).isPresent())
-            .filter(p -> node.equals(p.getSpec().getNodeName()))
-            .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
-            .findFirst();
-    pod.ifPresent(
-        p ->
-            client
-                .pods()
-                .inNamespace(namespace)
-                .withName(p.getMetadata().getName())
-                .patch(
-                    PatchContext.of(PatchType.JSON_MERGE),
-                    "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
-                        .formatted(Labels.NUDGE, clock.instant())));
+    nudge(snapshot, node, Component.VIP::equals);
+  }
+
+  /** The same for the pods that read the list of API servers. */
+  public void nudgeLoadBalancers(Snapshot snapshot, String node) {
+    nudge(snapshot, node, Component::balances);
+  }
+
+  private void nudge(Snapshot snapshot, String node, Predicate<Component> components) {
+    snapshot.pods().stream()
+        .filter(p -> Component.of(p).filter(components).isPresent())
+        .filter(p -> node.equals(p.getSpec().getNodeName()))
+        .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
+        .forEach(
+            p ->
+                client
+                    .pods()
+                    .inNamespace(namespace)
+                    .withName(p.getMetadata().getName())
+                    .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+                            .formatted(Labels.NUDGE, clock.instant())));
   }
 
   String text(Allocation allocation) {

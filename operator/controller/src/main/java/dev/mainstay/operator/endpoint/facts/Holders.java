@@ -156,6 +156,11 @@ public record Holders(
     return ours;
   }
 
+  /** Whether a virtual IP has not answered this replica's last probe. */
+  public boolean anySilent() {
+    return answers.values().stream().anyMatch(answer -> !answer.answering());
+  }
+
   /** Nodes that hold any virtual IP, as far as this replica sees. */
   public Set<String> nodes() {
     Set<String> all = new TreeSet<>();

@@ -12,8 +12,6 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +42,6 @@ public record RunningConfig(
   private static final Pattern BIND =
       Pattern.compile("(?m)^frontend api\\n +bind \\S*:(\\d{1,5}) ");
   private static final Pattern SERVER = Pattern.compile("(?m)^ +server \\S+ \\S+:(\\d{1,5}) ");
-  private static final Pattern SERVER_ADDRESS =
-      Pattern.compile("(?m)^ +server \\S+ (\\S+:\\d{1,5}) ");
 
   public RunningConfig {
     addresses = Set.copyOf(addresses);
@@ -97,26 +93,6 @@ public record RunningConfig(
   /** Whether there are load balancers, and none of them serves this port. */
   public boolean hasOtherPortThan(int port) {
     return !ports.isEmpty() && !ports.contains(port);
-  }
-
-  /**
-   * Whether a load balancer has none of the API servers of {@code wantedCfg}, by address and port.
-   * False if either list is unknown.
-   */
-  public static boolean hasOnlyOtherServers(
-      Pod pod, Map<String, ConfigMap> configMaps, String wantedCfg) {
-    List<String> own =
-        mounted(List.of(), List.of(pod)).stream()
-            .flatMap(name -> Stream.ofNullable(configMaps.get(name)))
-            .flatMap(RunningConfig::data)
-            .flatMap(file -> servers(file.getValue()))
-            .toList();
-    List<String> wanted = servers(wantedCfg).toList();
-    return !own.isEmpty() && !wanted.isEmpty() && Collections.disjoint(own, wanted);
-  }
-
-  private static Stream<String> servers(String haproxyCfg) {
-    return SERVER_ADDRESS.matcher(haproxyCfg).results().map(server -> server.group(1));
   }
 
   private static Set<String> mounted(Collection<DaemonSet> daemonSets, Collection<Pod> pods) {

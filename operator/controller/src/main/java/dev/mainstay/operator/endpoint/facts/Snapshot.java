@@ -269,7 +269,7 @@ public record Snapshot(
    * a probe stands still. No event tells when that changes.
    */
   public boolean expectsChange() {
-    return holders.answers().values().stream().anyMatch(answer -> answer.downSince() != null)
+    return holders.anySilent()
         || view.addresses().values().stream().anyMatch(answer -> answer.stuck(now))
         || view.nodes().values().stream()
             .filter(sight -> nodes.containsKey(sight.node()) && sight.fresh(now).isPresent())

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,6 +37,8 @@ public final class KeepalivedProvider implements Provider {
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =
         NodeTexts.of(plan, snapshot.generation(), snapshot.nodeConfigs(), confirmed);
+    texts.replaceAll(
+        (node, text) -> VacantAddresses.stillYielding(node, text, snapshot.nodeConfigs(), running));
     boolean changes = !Predecessor.of(snapshot).isEmpty() || snapshot.keepsAddress();
     if (changes || snapshot.former().kubeVip() != null) {
       int port = changes ? 0 : FormerOwners.KUBE_VIP_PORT;

@@ -94,7 +94,7 @@ final class AppliedConfiguration {
               // it is down.
               if (lb.healthy()
                   && !wanted.loadBalancer().isEmpty()
-                  && !ConfigHash.of(wanted.loadBalancer()).equals(lb.configHash())) {
+                  && !wanted.loadBalancerHash().equals(lb.configHash())) {
                 parts.add(twin.startsWith("lb-") ? twin : "lb-" + twin);
               }
             });

@@ -43,7 +43,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The conditions of a ControlPlaneEndpoint. Every reconcile sets all of them. */
 final class Conditions {
@@ -74,10 +73,11 @@ final class Conditions {
    * does not exist.
    *
    * @param holder time for which it has been uncertain that one node holds each address
+   * @param unanswered time for which an address has not answered this replica
    * @param oneSided time for which an address has answered only on its own holder
    * @param forbidden time for which an API server has answered its health check with 403
    */
-  record Doubts(Duration holder, Duration oneSided, Duration forbidden) {}
+  record Doubts(Duration holder, Duration unanswered, Duration oneSided, Duration forbidden) {}
 
   static void put(ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts) {
     EndpointPlan plan = outcome.plan();
@@ -176,7 +176,7 @@ final class Conditions {
     List<IpAddress> silent =
         answers.entrySet().stream()
             .filter(a -> !a.getValue().answering())
-            .filter(a -> !was || lasts(plan, since(a.getValue().downSince(), snapshot.now())))
+            .filter(a -> !was || lasts(plan, silence(a.getValue(), snapshot.now(), doubts)))
             .map(a -> a.getKey())
             .collect(Collectors.toCollection(ArrayList::new));
     if (!was || lasts(plan, doubts.holder())) {
@@ -214,11 +214,12 @@ final class Conditions {
   }
 
   /**
-   * Time since the start. If the clock was set back, the start may be in the future; the absolute
-   * difference counts.
+   * A replica that has never had an answer, as after a power loss, knows no start of the outage. If
+   * the clock was set back, the start may be in the future; the absolute difference counts.
    */
-  private static Duration since(@Nullable Instant start, Instant now) {
-    return start == null ? Duration.ZERO : Duration.between(start, now).abs();
+  private static Duration silence(AddressView address, Instant now, Doubts doubts) {
+    Instant start = address.downSince();
+    return start == null ? doubts.unanswered() : Duration.between(start, now).abs();
   }
 
   /** Whether this condition was true in the status as it was read. */

@@ -52,6 +52,9 @@ public final class Reporter {
     /** Runs while it is not certain that exactly one node holds each virtual IP. */
     private final Timer holderInDoubt;
 
+    /** Runs while a virtual IP does not answer. */
+    private final Timer unanswered;
+
     /** Runs while a virtual IP answers on its own holder only. */
     private final Timer oneSided;
 
@@ -67,6 +70,7 @@ public final class Reporter {
     public ReportMemory(LongSupplier nanos, Timer holderInDoubt, PlannedMoves plannedMoves) {
       this.plannedMoves = plannedMoves;
       this.holderInDoubt = holderInDoubt;
+      this.unanswered = new Timer(nanos);
       this.oneSided = new Timer(nanos);
       this.forbidden = new Timer(nanos);
     }
@@ -110,6 +114,7 @@ public final class Reporter {
             outcome,
             new Doubts(
                 memory.holderInDoubt.time(doubt),
+                memory.unanswered.time(snapshot.holders().anySilent()),
                 memory.oneSided.time(!snapshot.holders().oneSided().isEmpty()),
                 memory.forbidden.time(BackendHealth.anyForbids(snapshot))),
             failovers(snapshot, memory, outcome, moves));

@@ -133,7 +133,7 @@ final class Fitness {
       return "node " + node + " reports that it does not answer";
     }
     if (template(pod).equals(templates.get(component))
-        && !loadBalancerHash.equals(twin.configHash())) {
+        && !String.valueOf(twin.configHash()).startsWith(loadBalancerHash)) {
       return "node %s reports configuration %s instead of %s"
           .formatted(node, twin.configHash(), loadBalancerHash);
     }

@@ -7,32 +7,10 @@ import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Replaces the pods of an endpoint so that each node keeps a working load balancer. */
 final class HaproxyRollout {
   private HaproxyRollout() {}
-
-  /**
-   * A load balancer that knows only former API servers never becomes ready, so its twin would wait
-   * for it for ever. It is replaced out of turn. One that is ready still serves, and waits for its
-   * turn.
-   */
-  static Optional<Step> obsoleteReplaced(RolloutState s) {
-    return Stream.of(Component.LB_A, Component.LB_B)
-        .filter(s.wantedTemplates()::containsKey)
-        .flatMap(c -> s.running(c).stream().flatMap(node -> s.pod(c, node).stream()))
-        .filter(pod -> pod.obsolete() && !pod.ready())
-        .filter(pod -> !pod.template().equals(s.wantedTemplates().get(pod.component())))
-        .findFirst()
-        // The wanted template is unproven, so a DaemonSet gets it early only if its own is
-        // obsolete.
-        .map(
-            pod ->
-                pod.template().equals(s.templates().get(pod.component()))
-                    ? new Step.Apply(pod.component())
-                    : PodReplacement.replaced(pod));
-  }
 
   /** As {@link PodReplacement#next}. */
   static Optional<Step> next(RolloutState s, Component component) {

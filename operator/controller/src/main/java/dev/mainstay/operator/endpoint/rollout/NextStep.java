@@ -13,11 +13,13 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +33,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides the next step: a step of the roll-out, a step of a switchover, or to wait. */
 public final class NextStep {
+  private static final Set<Reason> WAITS_FOR_A_NODE =
+      Set.of(
+          EndpointReason.NODE_LIST_SHRANK,
+          EndpointReason.LEAVER_NOT_READY,
+          EndpointReason.TOO_FEW_PARTICIPANTS,
+          EndpointReason.LAST_BACKEND);
+
   private final Provider provider;
   private final Snapshot snapshot;
   private final RolloutMemory memory;
@@ -39,6 +48,7 @@ public final class NextStep {
   private final Fitness fitness;
   private final NetworkFaults faults;
   private final RolloutStates states;
+  private final ServerListUpdate servers;
 
   /** The timers of one endpoint's rollout. */
   public static final class RolloutMemory {
@@ -79,6 +89,7 @@ public final class NextStep {
             memory.pods);
     this.faults = NetworkFaults.of(snapshot, fitness.links(), memory.holderInDoubt);
     this.states = new RolloutStates(snapshot, templates, rendering, fitness, holding, faults);
+    this.servers = ServerListUpdate.of(snapshot, rendering.servers());
   }
 
   /**
@@ -99,8 +110,14 @@ public final class NextStep {
         Step step = Admission.checked(state, Rollout.agents(state), dryRun);
         yield instead(step instanceof Step.Done ? new Step.Wait(h.reason(), h.message()) : step);
       }
-      case Verdict.Hold h -> instead(new Step.Wait(h.reason(), h.message() + unmet()));
-      case Verdict.Allow a -> switched(states.all(damaged), dryRun);
+      case Verdict.Hold h -> {
+        Optional<Step> urgent = waits(h, snapshot) ? Optional.empty() : urgent(states.all(damaged));
+        yield instead(urgent.orElseGet(() -> new Step.Wait(h.reason(), h.message() + unmet())));
+      }
+      case Verdict.Allow a -> {
+        RolloutState state = states.all(damaged);
+        yield urgent(state).map(this::instead).orElseGet(() -> switched(state, dryRun));
+      }
     };
   }
 
@@ -112,11 +129,34 @@ public final class NextStep {
     return new Outcome(plan, rendering, step, switchover());
   }
 
+  /** The steps that come before the rollout and before a switchover. */
+  private Optional<Step> urgent(RolloutState state) {
+    return servers
+        .write()
+        .or(
+            () ->
+                ProviderChange.isPending(state)
+                    ? Optional.empty()
+                    : VacantAddresses.taken(state, vacant(snapshot)));
+  }
+
+  /** The replicas' probes count too, because they may come from another network. */
+  private static Map<IpAddress, Set<String>> vacant(Snapshot snapshot) {
+    Map<IpAddress, Set<String>> vacant = VacantAddresses.in(snapshot.reports());
+    snapshot.holders().views().stream()
+        .filter(view -> !view.network().isEmpty() || !view.kernels().isEmpty())
+        .forEach(view -> vacant.remove(view.address()));
+    return vacant;
+  }
+
   /**
    * Whether the verdict blocks every step. While we wait for agents, their pods are still started.
+   * A wait for a node that leaves does not keep a vacant address from the others.
    */
-  public static boolean waits(Verdict verdict) {
-    return verdict instanceof Verdict.Hold h && h.reason() != EndpointReason.WAITING_FOR_AGENTS;
+  public static boolean waits(Verdict verdict, Snapshot snapshot) {
+    return verdict instanceof Verdict.Hold h
+        && h.reason() != EndpointReason.WAITING_FOR_AGENTS
+        && (!WAITS_FOR_A_NODE.contains(h.reason()) || vacant(snapshot).isEmpty());
   }
 
   /**
@@ -174,7 +214,8 @@ public final class NextStep {
     if (next instanceof Step.ReplacePod r) {
       fitness.restartTimeLimit(r.node(), r.component());
     }
-    return new Outcome(plan, rendering, next, decision.status());
+    Step last = next instanceof Step.Done ? servers.waiting().orElse(next) : next;
+    return new Outcome(plan, rendering, last, decision.status());
   }
 
   /** The status of planned moves while no step is decided; null if there is none. */

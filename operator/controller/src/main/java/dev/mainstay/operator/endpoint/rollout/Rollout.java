@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Adoption;
+import dev.mainstay.operator.vrrp.rollout.EarlyJoins;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import dev.mainstay.operator.vrrp.rollout.Step.Done;
@@ -15,10 +16,11 @@ import java.util.function.Function;
 /**
  * Decides the next step. Pure: the same snapshot gives the same step.
  *
- * <p>The order keeps the control plane reachable. HAProxy changes reach one twin on all nodes
- * before the template of the other twin changes, so each node always has a working process. A fault
- * in a new template shows on the first node. Holders come last, and hand over before their
- * keepalived is touched. While any part is unhealthy, healthy pods are not replaced.
+ * <p>The order keeps the control plane reachable. A new node starts VRRP first. HAProxy changes
+ * reach one twin on all nodes before the template of the other twin changes, so each node always
+ * has a working process. A fault in a new template shows on the first node. Holders come last, and
+ * hand over before their keepalived is touched. While any part is unhealthy, healthy pods are not
+ * replaced.
  */
 public final class Rollout {
   private Rollout() {}
@@ -38,13 +40,13 @@ public final class Rollout {
             ProviderChange::joinersTold,
             ProviderChange::next,
             VrrpRollout::unblocked,
+            s -> ProviderChange.isPending(s) ? Optional.empty() : EarlyJoins.next(s),
             Rollout::moreExist,
             // Without a holder, only a repair of these can help.
             s ->
                 s.holders().isEmpty()
                     ? moreRolled(s).filter(x -> !x.isPassive())
                     : Optional.empty(),
-            HaproxyRollout::obsoleteReplaced,
             s -> HaproxyRollout.next(s, Component.LB_A),
             s -> HaproxyRollout.next(s, Component.LB_B),
             s -> HaproxyRollout.next(s, Component.VIP),

@@ -4,7 +4,6 @@ import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
-import dev.mainstay.operator.endpoint.facts.RunningConfig;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
 import dev.mainstay.operator.kube.Labels;
@@ -190,10 +189,7 @@ final class RolloutStates {
                   start.isPresent(),
                   start.isPresent() && doubt.isEmpty(),
                   pod.getMetadata().getDeletionTimestamp() != null,
-                  doubt,
-                  component.balances()
-                      && RunningConfig.hasOnlyOtherServers(
-                          pod, snapshot.configMaps(), rendering.loadBalancer()));
+                  doubt);
             });
   }
 }

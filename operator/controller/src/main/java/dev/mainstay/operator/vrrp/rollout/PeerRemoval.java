@@ -57,13 +57,15 @@ final class PeerRemoval {
    * Whether a virtual IP has another interface or source address on the node than in the node's
    * configuration. The others would not accept the node's new address, and a holder that reloads
    * with another interface drops the virtual IP. So the node leaves and joins again. A single node
-   * is updated in place, because no other node could hold the address.
+   * is updated in place, because no other node could hold the address. So is a standby node with
+   * only another interface while it could not join again: the others know its address.
    */
   private static boolean moved(RolloutState s, String node) {
     if (s.nodeConfigs().size() < 2) {
       return false;
     }
     NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
+    boolean anyInterface = Peers.silent(s).isPresent() && !s.holders().contains(node);
     return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
         .anyMatch(
             wanted ->
@@ -71,7 +73,7 @@ final class PeerRemoval {
                     .vrrp(wanted.address())
                     .filter(
                         old ->
-                            !old.nic().equals(wanted.nic())
+                            (!anyInterface && !old.nic().equals(wanted.nic()))
                                 || !old.source().equals(wanted.source()))
                     .isPresent());
   }

@@ -75,7 +75,6 @@ public record RolloutState(
    * @param proven ready for long enough, and the node reports that this process runs the
    *     configuration of its template and works
    * @param trouble why it does not start or is not proven, or empty
-   * @param obsolete a load balancer whose configuration names none of the current API servers
    */
   public record Pod(
       Component component,
@@ -85,8 +84,7 @@ public record RolloutState(
       boolean ready,
       boolean proven,
       boolean deleting,
-      String trouble,
-      boolean obsolete) {}
+      String trouble) {}
 
   /**
    * A selected node.
@@ -118,6 +116,26 @@ public record RolloutState(
     boolean hasConfig() {
       return configHash.filter(h -> !h.isEmpty()).isPresent();
     }
+  }
+
+  RolloutState wanting(Map<String, String> configs) {
+    return new RolloutState(
+        subject,
+        wantedTemplates,
+        templates,
+        damaged,
+        refusals,
+        pods,
+        nodes,
+        holders,
+        soleHolders,
+        doubt,
+        contested,
+        owned,
+        managed,
+        configs,
+        nodeConfigs,
+        holding);
   }
 
   /** The node's pod of a DaemonSet, unless it is being deleted. */
@@ -223,9 +241,12 @@ public record RolloutState(
    */
   public boolean participates(String node) {
     Node seen = nodes.get(node);
-    return seen != null
-        && seen.up()
-        && seen.able()
+    return seen != null && seen.able() && canServe(node);
+  }
+
+  /** Whether the node has all that it needs to hold an address, apart from a configuration. */
+  boolean canServe(String node) {
+    return up(node)
         && ready(Component.VIP, node)
         && (ready(Component.LB_A, node) || ready(Component.LB_B, node));
   }

@@ -9,11 +9,11 @@ import java.util.function.Function;
  * The stages in which keepalived is rolled out. Each gives the step that is due, if there is one.
  * The owner of the addresses asks them in this order, and may put steps of its own in between:
  * {@link #exists}, {@link #cleanedUp}, {@link WritesWhileContested#membersIntroduced}, {@link
- * #unblocked}, {@link PodReplacement#next}, {@link #configured}, {@link Adoption#managed}.
+ * #unblocked}, {@link EarlyJoins#next}, {@link PodReplacement#next}, {@link #configured}, {@link
+ * Adoption#managed}.
  *
- * <p>The other nodes that run VRRP get the address of a new node before it starts VRRP, and that
- * happens only after all pods run their newest template. A node that leaves stops VRRP before its
- * pods are removed.
+ * <p>The other nodes that run VRRP get the address of a new node before it starts VRRP. A node that
+ * leaves stops VRRP before its pods are removed.
  */
 public final class VrrpRollout {
   private VrrpRollout() {}

@@ -51,6 +51,9 @@ class ChildrenGoldenTest {
                 LbDaemonSet.of(SETTINGS, LB, Twin.B, "mainstay-main-lb-0123456789", "0123456789"),
             "vip.yaml", VipDaemonSet.of(SETTINGS),
             "lb-config.yaml", LbDaemonSet.config(SETTINGS, "# lb\n"),
+            "lb-servers.yaml",
+                new ServerList(Plans.balancing(List.of("cp-1", "cp-2")).backends())
+                    .configMap(SETTINGS),
             "vip-config.yaml", ConfigMaps.vip(SETTINGS, vrrp, "{\"slot\":0}"));
 
     // Then

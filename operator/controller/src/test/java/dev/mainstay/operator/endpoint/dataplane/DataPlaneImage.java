@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.dataplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.dataplane.haproxy.ServerScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,6 +36,8 @@ final class DataPlaneImage {
       """
       mkdir /check && tar -x -m --no-same-owner -C /check -f - && chmod -R go+rX /check || exit 99
       exec </dev/null
+      mkdir -p /etc/mainstay/{lb,servers} && printf %s "$SERVER_SCRIPT" >/etc/mainstay/lb/servers.lua || exit 99
+      printf %s "$SERVERS" >/etc/mainstay/servers/servers
       ip -batch - <<END || exit 99
       link add eth0 type veth peer name nowhere
       link set nowhere up
@@ -98,6 +101,8 @@ final class DataPlaneImage {
     command.addAll(List.of("--cap-drop", "ALL", "--cap-add", "NET_ADMIN"));
     command.addAll(List.of("-e", "MAINSTAY_HEALTH_PORT=9441", "-e", "NODE_NAME=cp-1"));
     command.addAll(List.of("-e", "CLUSTER_CA=" + Files.readString(CA_FILE)));
+    command.addAll(List.of("-e", "SERVER_SCRIPT=" + ServerScript.TEXT));
+    command.addAll(List.of("-e", "SERVERS=" + Files.readString(servers(directory))));
     command.addAll(List.of(options));
     command.addAll(List.of("--user=0", "--entrypoint=bash", IMAGE, "-c", SETUP + script));
     Path archive = Files.createTempFile("mainstay-test", ".tar");
@@ -112,6 +117,12 @@ final class DataPlaneImage {
       CONTAINERS.release();
       Files.delete(archive);
     }
+  }
+
+  /** HAProxy gets the API servers cp-1 to cp-3, unless the test has a file {@code servers}. */
+  private static Path servers(Path directory) {
+    Path own = directory.resolve("servers");
+    return Files.exists(own) ? own : Path.of("../golden/haproxy/three-nodes/servers");
   }
 
   /**

@@ -115,6 +115,8 @@ class Ipv6TrafficTest extends ImageTestBase {
     Files.copy(
         Path.of("../golden/haproxy/five-nodes-ipv6-slot-3/haproxy.cfg"),
         directory.resolve("haproxy.cfg"));
+    Files.copy(
+        Path.of("../golden/haproxy/five-nodes-ipv6-slot-3/servers"), directory.resolve("servers"));
 
     // When
     List<String> seen =
@@ -122,7 +124,7 @@ class Ipv6TrafficTest extends ImageTestBase {
             DataPlaneImage.CA
                 + DUAL_STACK
                 + """
-                sed -i 's/2001:db8::1[2-5]:/2001:db8::11:/' /check/haproxy.cfg
+                sed -i 's/2001:db8::1[2-5] /2001:db8::11 /' /etc/mainstay/servers/servers
                 export MAINSTAY_HEALTH_PORT=9471
                 ip netns exec node haproxy -db -n 1000 -f /check/haproxy.cfg >&2 &
                 both=$!

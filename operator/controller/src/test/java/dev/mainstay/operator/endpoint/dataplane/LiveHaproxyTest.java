@@ -137,6 +137,7 @@ class LiveHaproxyTest extends ImageTestBase {
 
   private String run(String golden, int port, String script, String... options) throws IOException {
     Files.copy(Path.of("../golden", golden, "haproxy.cfg"), directory.resolve("haproxy.cfg"));
+    Files.copy(Path.of("../golden", golden, "servers"), directory.resolve("servers"));
     return DataPlaneImage.check(
             directory,
             "PORT=" + port + "\n" + BEGIN + script + "\nkill $started; cat /check/log",

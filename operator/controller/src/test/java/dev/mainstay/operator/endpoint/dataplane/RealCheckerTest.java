@@ -64,7 +64,8 @@ class RealCheckerTest extends ImageTestBase {
   /** Copies all golden files into one folder, because one container checks all of them. */
   private void gather(String kind) throws IOException {
     try (var files = Files.walk(GOLDEN.resolve(kind))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file :
+          files.filter(f -> Files.isRegularFile(f) && !f.endsWith("servers")).toList()) {
         String name = GOLDEN.relativize(file).toString().replace('/', '_');
         Files.copy(file, directory.resolve(name));
       }

@@ -49,6 +49,7 @@ class RenderGoldenTest {
 
     // Then
     golden.expect("haproxy.cfg", text);
+    golden.expect("servers", new ServerList(plan.backends()).text());
     golden.expectNoOtherFiles();
   }
 

@@ -31,9 +31,12 @@ class RuntimeSocketTest {
           """;
 
   @Test
-  void loadBalancersHaveNoRuntimeSocketAndOneStatisticsPage() throws IOException {
+  void loadBalancersHaveOnlyAPrivateRuntimeSocketAndOneStatisticsPage() throws IOException {
     assertThat(lines(line -> line.contains(" stats ")))
-        .containsOnly("backend admin: stats uri /admin", "backend admin: stats admin if TRUE");
+        .containsOnly(
+            "global: stats socket \"unix@/dev/shm/mainstay-runtime-${MAINSTAY_HEALTH_PORT}\" mode 600 level admin",
+            "backend admin: stats uri /admin",
+            "backend admin: stats admin if TRUE");
   }
 
   @Test

@@ -60,6 +60,7 @@ abstract class WholeDataPlaneTestBase extends ImageTestBase {
             NodeTexts.config(plan, node, on ? 1 : 2, timing).text());
       }
       Files.writeString(directory.resolve("haproxy.cfg"), HaproxyRenderer.render(plan));
+      Files.writeString(directory.resolve("servers"), new ServerList(backends).text());
     }
     DataPlaneImage.onHost(directory, "sh", "-ec", FakeServersTestBase.CERTIFICATES);
     String start =

@@ -8,15 +8,16 @@ import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.Words;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,14 +41,15 @@ class LastBackendTest {
           # nobody tells
           cp-2 cp-3           | ''                             | Allow
           """)
-  void lastAnsweringApiServerMayNotLeave(String staying, String down, String expected)
-      throws IOException {
+  void lastAnsweringApiServerMayNotLeave(String staying, String down, String expected) {
     // Given
-    String inForce = Files.readString(Path.of("../golden/haproxy/three-nodes/haproxy.cfg"));
+    ConfigMap stored =
+        new ServerList(Plans.balancing(List.of("cp-1", "cp-2", "cp-3")).backends())
+            .configMap(Plans.settings("image", Map.of(), Set.of(), Layout.KUBEADM));
     EndpointPlan plan = Plans.balancing(Words.of(staying));
 
     // When
-    Verdict verdict = LastBackend.mayLeave(snapshot(down).running("lb", inForce).build(), plan);
+    Verdict verdict = LastBackend.mayLeave(snapshot(down).configMap(stored).build(), plan);
 
     // Then
     assertThat(verdict.getClass().getSimpleName()).isEqualTo(expected);
@@ -60,7 +62,7 @@ class LastBackendTest {
   }
 
   private static SnapshotBuilder snapshot(String down) {
-    var snapshot = new SnapshotBuilder(Specs.with("")).running("vip", "# not HAProxy's");
+    var snapshot = new SnapshotBuilder(Specs.with(""));
     List.of("cp-1", "cp-2", "cp-3").forEach(node -> snapshot.node(node, ip("192.0.2.1"), false));
     for (String entry : down.isEmpty() ? new String[0] : down.split(",", -1)) {
       List<String> away = Words.of(entry.substring(entry.indexOf(':') + 1));

@@ -154,7 +154,7 @@ class KubeVipProviderTest {
     for (Component component : holding.keySet()) {
       for (String node : holding.get(component)) {
         String name = component.text() + " of " + node;
-        pods.add(new RolloutState.Pod(component, node, name, "", true, true, false, "", false));
+        pods.add(new RolloutState.Pod(component, node, name, "", true, true, false, ""));
       }
     }
     return new RolloutState(

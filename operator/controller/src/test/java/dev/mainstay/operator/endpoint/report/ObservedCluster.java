@@ -11,6 +11,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
@@ -70,6 +71,7 @@ final class ObservedCluster {
   private List<String> down = List.of();
   private List<Integer> listening = List.of();
   private List<String> others = List.of();
+  private Duration unanswered = Duration.ZERO;
 
   ObservedCluster(int nodes) {
     for (int i = 1; i <= nodes; i++) {
@@ -221,6 +223,12 @@ final class ObservedCluster {
     return this;
   }
 
+  /** The replica has started after the outage began, and has probed for this long. */
+  ObservedCluster neverAnsweredFor(int seconds) {
+    unanswered = Duration.ofSeconds(seconds);
+    return this;
+  }
+
   ObservedCluster doubtFor(int seconds) {
     doubt = Duration.ofSeconds(seconds);
     return this;
@@ -293,7 +301,8 @@ final class ObservedCluster {
         new EndpointPlan("main", spec, 0, backends, List.of(instance), new Allocation(0, Map.of()));
     String named = holders.isEmpty() ? null : holders.getLast();
     snapshot
-        .answer(VIP, new AddressView(named, downSince == null, NOW, downSince))
+        .answer(
+            VIP, new AddressView(named, downSince == null && unanswered.isZero(), NOW, downSince))
         .findings(
             new BackgroundLookups.Findings(
                 certificates,
@@ -306,8 +315,8 @@ final class ObservedCluster {
                 Optional.empty()));
     return StatusFactory.status(
         snapshot.build(),
-        new Outcome(plan, new Rendering(LB, keepalived), step, null),
-        new Doubts(doubt, Duration.ZERO, Duration.ZERO),
+        new Outcome(plan, new Rendering(LB, ServerList.NONE, keepalived), step, null),
+        new Doubts(doubt, unanswered, Duration.ZERO, Duration.ZERO),
         new FailoverStatus(0L, null, null, null));
   }
 

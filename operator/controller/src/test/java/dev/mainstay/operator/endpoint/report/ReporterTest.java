@@ -13,6 +13,7 @@ import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
@@ -261,7 +262,7 @@ class ReporterTest {
 
   private static Outcome outcome(Snapshot seen, Step step) {
     var plan = Plans.of(seen.spec());
-    return new Outcome(plan, new Rendering("", Map.of()), step, null);
+    return new Outcome(plan, new Rendering("", ServerList.NONE, Map.of()), step, null);
   }
 
   private final class Warnings implements EventRecorder {

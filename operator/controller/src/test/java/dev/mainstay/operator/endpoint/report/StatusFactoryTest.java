@@ -192,6 +192,19 @@ class StatusFactoryTest {
     assertThat(truths(after)).containsEntry("Available", available);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, True Answering", "3, False NoAnswer"})
+  void availableAlsoChangesIfNoReplicaHasEverHadAnAnswer(int seconds, String available) {
+    // Given
+    ControlPlaneEndpointStatus beforePowerLoss = new ObservedCluster(3).holder("cp-1").status();
+
+    // When
+    var after = new ObservedCluster(3).neverAnsweredFor(seconds).after(beforePowerLoss);
+
+    // Then
+    assertThat(truths(after)).containsEntry("Available", available);
+  }
+
   @Test
   void endpointWithoutAnyAnswerIsNotAvailable() {
     // When

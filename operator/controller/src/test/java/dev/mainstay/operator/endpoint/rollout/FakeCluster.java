@@ -325,8 +325,7 @@ final class FakeCluster {
         good,
         good,
         false,
-        good ? "" : "haproxy: exited with code 1",
-        false);
+        good ? "" : "haproxy: exited with code 1");
   }
 
   /**

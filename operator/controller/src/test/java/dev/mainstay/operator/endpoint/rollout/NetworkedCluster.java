@@ -10,6 +10,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
@@ -122,7 +123,7 @@ final class NetworkedCluster {
     if (provider.equals("KubeVip")) {
       wanted.forEach(network -> next.put(NetworkedNodes.kubeVip(network), version));
     }
-    var rendering = new Rendering(HAPROXY, program.texts(seen, plan));
+    var rendering = new Rendering(HAPROXY, ServerList.NONE, program.texts(seen, plan));
     Outcome outcome =
         new NextStep(program, seen, memory, plan, rendering, next)
             .after(new Verdict.Allow(), Set.of());

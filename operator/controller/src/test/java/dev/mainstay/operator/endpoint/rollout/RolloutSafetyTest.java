@@ -212,8 +212,7 @@ class RolloutSafetyTest {
                   ready,
                   ready && !rarely(random),
                   rarely(random),
-                  "",
-                  false));
+                  ""));
         }
       }
     }

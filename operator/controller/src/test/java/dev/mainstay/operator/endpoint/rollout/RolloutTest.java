@@ -220,8 +220,7 @@ class RolloutTest {
     cluster.play(cluster.next());
     cluster.play(cluster.next());
     cluster.put(
-        new Pod(
-            Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server", false));
+        new Pod(Component.LB_A, "b", "x", "v2", true, false, false, "reaches no API server"));
 
     // Then
     assertThat(Messages.ofWait(cluster.next()))
@@ -237,8 +236,7 @@ class RolloutTest {
     // Given
     cluster.want("v2");
     cluster.play(cluster.next());
-    cluster.put(
-        new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer", false));
+    cluster.put(new Pod(Component.LB_B, "b", "x", "v1", true, false, false, "it does not answer"));
 
     // Then
     assertThat(Messages.ofWait(cluster.next())).contains("lb-b of node b", "it does not answer");

@@ -58,7 +58,7 @@ final class ThreeNodes {
     String template = old.getOrDefault(component, Set.of()).contains(node) ? "old" : "new";
     boolean works = !broken.getOrDefault(component, Set.of()).contains(node);
     return new Pod(
-        component, node, component.text() + "-" + node, template, works, works, false, "", false);
+        component, node, component.text() + "-" + node, template, works, works, false, "");
   }
 
   private static Map<Component, String> newest(Set<Component> further) {

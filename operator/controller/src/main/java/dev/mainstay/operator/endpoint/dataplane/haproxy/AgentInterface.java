@@ -1,16 +1,11 @@
 package dev.mainstay.operator.endpoint.dataplane.haproxy;
 
 import static dev.mainstay.operator.protocol.config.ConfigWord.address;
-import static dev.mainstay.operator.protocol.config.ConfigWord.addressAndPort;
-import static dev.mainstay.operator.protocol.config.ConfigWord.joined;
 import static dev.mainstay.operator.protocol.config.ConfigWord.millis;
-import static dev.mainstay.operator.protocol.config.ConfigWord.name;
 import static dev.mainstay.operator.protocol.config.ConfigWord.path;
-import static dev.mainstay.operator.protocol.config.ConfigWord.port;
 import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 
@@ -23,12 +18,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
 
   /** The last rules of the health port. */
   void routes() {
-    ConfigWord[] servers =
-        plan.backends().stream().map(AgentInterface::server).toArray(ConfigWord[]::new);
-    file.line(
-        word("http-request return status 200 content-type text/plain string"),
-        joined(word("\""), joined(servers), word("\"")),
-        word("if { path /servers }"));
+    file.line(word("http-request use-service lua.servers if { path /servers }"));
     // Every user of the node can connect, but only root has a port below 1024. HAProxy's runtime
     // socket would need a folder that both pods share, and could also change a server's address.
     file.line(word("acl is_agent src_port lt 1024"));
@@ -38,16 +28,6 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
     file.line(word("http-request return status 404 unless is_check || is_admin is_agent is_local"));
     file.line(word("use_backend check if is_check"));
     file.line(word("default_backend admin"));
-  }
-
-  private static ConfigWord server(Backend backend) {
-    return joined(
-        name(backend.name()),
-        word(" "),
-        address(backend.address()),
-        word(" "),
-        port(backend.port()),
-        word("\\n"));
   }
 
   /**
@@ -80,6 +60,7 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
     file.section(
         () -> {
           file.line(word("mode http"));
+          file.line(word("balance roundrobin"));
           file.line(word("retries 0"));
           file.line(word("timeout connect"), millis(handshakeMillis()));
           file.line(word("timeout server"), millis(plan.spec().healthCheck().timeoutMillis()));
@@ -95,13 +76,6 @@ record AgentInterface(ConfigWriter file, EndpointPlan plan) {
               word("if"),
               HealthChecks.SENDS_TOKEN);
           file.line(word("use-server %[var(txn.server)] if TRUE"));
-          file.line(word("default-server weight 0 ssl"), HealthChecks.VERIFIED);
-          for (Backend backend : plan.backends()) {
-            file.line(
-                word("server"),
-                name(backend.name()),
-                addressAndPort(backend.address(), backend.port()));
-          }
         },
         word("backend check"));
   }

@@ -10,18 +10,16 @@ import static dev.mainstay.operator.protocol.config.ConfigWord.word;
 import dev.mainstay.api.v1alpha1.LoadBalancer;
 import dev.mainstay.operator.endpoint.dataplane.ClientPort;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.config.ConfigWord;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
 import dev.mainstay.operator.protocol.http.PortLimits;
 import dev.mainstay.operator.protocol.net.PortSlot;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Writes haproxy.cfg of the load balancers for HAProxy 3.0, the same text for both load balancers
  * of every node. The differences come from environment variables: {@code NODE_NAME}, {@code
- * MAINSTAY_TWIN}, {@code MAINSTAY_HEALTH_PORT}, {@code MAINSTAY_CONFIG_HASH}.
+ * MAINSTAY_TWIN}, {@code MAINSTAY_HEALTH_PORT}, {@code MAINSTAY_CONFIG_HASH}. The text stays the
+ * same while nodes join and leave.
  */
 public final class HaproxyRenderer {
   /** Says on the answer port whether the node may announce the virtual IPs by BGP. */
@@ -47,6 +45,13 @@ public final class HaproxyRenderer {
    */
   private static final ConfigWord FEW_WAKE_UPS = word("thread 1 defer-accept");
 
+  /**
+   * Linux applies a user timeout also to a living peer that reads nothing, so it would cut a pipe
+   * through {@code kubectl exec}. This is the default, but {@code RunningConfig} finds a port only
+   * if an option follows it, also in the earlier release that runs after a rollback.
+   */
+  private static final ConfigWord NO_USER_TIMEOUT = word("tcp-ut 0");
+
   /** The usual net.core.rmem_max, so that all hosts get the same. The kernel doubles it. */
   private static final int SERVER_BUFFER_BYTES = 212_992;
 
@@ -71,7 +76,6 @@ public final class HaproxyRenderer {
 
   /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
   public static String render(EndpointPlan plan) {
-    // Without servers HAProxy would start and look healthy, but serve nobody.
     if (plan.backends().isEmpty()) {
       throw new IllegalArgumentException("no API server for endpoint " + plan.endpoint());
     }
@@ -107,8 +111,8 @@ public final class HaproxyRenderer {
           file.line(word("nbthread 2"));
           file.line(word("hard-stop-after 50s"));
           file.line(word("spread-checks 5"));
-          // The first checks begin within a second, because servers count as up until then.
-          file.line(word("max-spread-checks 1s"));
+          // The first checks begin after this time, and servers count as up until they end.
+          file.line(word("max-spread-checks 500ms"));
           // Only health checks use TLS here, and their token has no rights. OpenSSL's first choice,
           // a post-quantum key exchange, would only cost CPU time.
           file.line(word("ssl-default-server-curves X25519:P-256:P-384"));
@@ -118,6 +122,7 @@ public final class HaproxyRenderer {
           file.line(word("tune.rcvbuf.server"), whole(SERVER_BUFFER_BYTES));
           checks.global();
           overflow.global();
+          ServerScript.global(file, checks);
         },
         word("global"));
   }
@@ -150,7 +155,7 @@ public final class HaproxyRenderer {
   private void api() {
     file.section(
         () -> {
-          listeners.bind(ClientPort.of(plan).listeningPort(slot), ApiBackends.NO_USER_TIMEOUT);
+          listeners.bind(ClientPort.of(plan).listeningPort(slot), NO_USER_TIMEOUT);
           file.line(word("maxconn"), overflow.quotedLimit());
           overflow.clientPort();
           file.line(word("option clitcpka"));
@@ -172,6 +177,7 @@ public final class HaproxyRenderer {
 
   /** If no API server is ready, clients get the errors of the API servers themselves. */
   private void useApiServers() {
+    ServerScript.awaitInTcp(file);
     file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
     file.line(word("default_backend apiservers"));
   }
@@ -182,6 +188,7 @@ public final class HaproxyRenderer {
           listeners.bind(slot.answerPort(), FEW_WAKE_UPS);
           file.line(word("mode http"));
           PortLimits.limit(file, listeners.ipv6());
+          ServerScript.awaitInHttp(file);
           if (plan.spec().routed()) {
             // kube-vip asks this before it announces the addresses. It keeps every body in memory.
             // Servers that only forbid the check's path still serve clients, through last-resort.
@@ -234,24 +241,15 @@ public final class HaproxyRenderer {
         word("frontend health"));
   }
 
+  /** Agents of all versions read the servers again when {@code configHash} changes. */
   private ConfigWord status() {
-    List<ConfigWord> parts = new ArrayList<>();
-    parts.add(word("\"{\\\"twin\\\":\\\"%[env(MAINSTAY_TWIN)]\\\",\\\"backendsUp\\\":"));
-    parts.add(word("%[nbsrv(apiservers)],\\\"backends\\\":["));
-    for (Backend backend : plan.backends()) {
-      if (parts.size() > 2) {
-        parts.add(word(","));
-      }
-      parts.add(joined(word("{\\\"name\\\":\\\""), name(backend.name()), word("\\\",\\\"up\\\":")));
-      parts.add(
-          joined(
-              word("%[srv_is_up(apiservers/"), name(backend.name()), word("),iif(true,false)]}")));
-    }
-    parts.add(word("],\\\"passes\\\":%[srv_is_up(itself/api),iif(true,false)]"));
-    parts.add(word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"));
-    parts.add(
-        joined(word(",\\\"connections\\\":%[fe_conn(api)],\\\"limit\\\":"), overflow.limit()));
-    parts.add(word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]\\\"}\\n\""));
-    return joined(parts.toArray(ConfigWord[]::new));
+    return joined(
+        word("\"{\\\"twin\\\":\\\"%[env(MAINSTAY_TWIN)]\\\",\\\"backendsUp\\\":"),
+        word("%[nbsrv(apiservers)],\\\"backends\\\":%[lua.servers_json]"),
+        word(",\\\"passes\\\":%[srv_is_up(itself/api),iif(true,false)]"),
+        word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"),
+        word(",\\\"connections\\\":%[fe_conn(api)],\\\"limit\\\":"),
+        overflow.limit(),
+        word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]%[lua.servers_id]\\\"}\\n\""));
   }
 }

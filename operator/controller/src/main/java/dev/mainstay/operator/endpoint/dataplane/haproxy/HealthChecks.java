@@ -53,7 +53,7 @@ record HealthChecks(ConfigWriter file, HealthCheck check) {
     file.line(word(".endif"));
   }
 
-  /** Lines of the backend with the API servers, before its servers. */
+  /** Lines of the backend with the API servers. */
   void apiServers() {
     file.line(word("option httpchk"));
     // The map has no key "none". HAProxy 3.0 lets only one rule read a map that has no file.
@@ -69,25 +69,29 @@ record HealthChecks(ConfigWriter file, HealthCheck check) {
     note(whole(401));
     note(whole(403));
     expectAnswer();
+  }
+
+  /** The options of each server of that backend. */
+  ConfigWord serverOptions() {
     // A dead server has the fewest connections, so leastconn sends it the new ones. Therefore
     // two failed connects mark it down. We do not use "on-marked-down shutdown-sessions": it
     // also ends connections that HAProxy would still redispatch (21 of 900 requests failed at
     // 100 per second, 0 to 1 without it). The node agent ends the connections to a server
     // that cannot serve. Without the agent, keepalive ends the quiet ones to a dead node.
-    file.line(
-        word("default-server check check-ssl"),
+    return joined(
+        word("check check-ssl "),
         VERIFIED,
-        word("inter"),
+        word(" inter "),
         millis(check.intervalMillis()),
-        word("fastinter"),
+        word(" fastinter "),
         millis(Math.min(FAST_CHECK_MILLIS, check.intervalMillis())),
-        word("downinter"),
+        word(" downinter "),
         millis(Math.min(DOWN_CHECK_MILLIS, check.intervalMillis())),
-        word("fall"),
+        word(" fall "),
         whole(check.fall()),
-        word("rise"),
+        word(" rise "),
         whole(check.rise()),
-        word("observe layer4 error-limit 2 on-error mark-down"));
+        word(" observe layer4 error-limit 2 on-error mark-down"));
   }
 
   /**

@@ -25,6 +25,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The DaemonSets of the two load balancers. Both run on every node and listen on the same port, so
@@ -88,7 +89,8 @@ public final class LbDaemonSet {
             ConfigMaps.metadata(settings, Names.loadBalancerConfig(settings.endpoint(), hash), "lb")
                 .addToAnnotations(Labels.CONFIG_HASH, hash)
                 .build())
-        .withData(Map.of("haproxy.cfg", haproxyCfg))
+        .withData(
+            new TreeMap<>(Map.of("haproxy.cfg", haproxyCfg, ServerScript.FILE, ServerScript.TEXT)))
         .withImmutable(true)
         .build();
   }
@@ -109,20 +111,41 @@ public final class LbDaemonSet {
             env("MAINSTAY_HEALTH_PORT", Integer.toString(healthPort)),
             env("MAINSTAY_CONFIG_HASH", hash));
     List<VolumeMount> mounts =
-        List.of(readOnly("config", "/etc/mainstay/lb"), readOnly("ca", "/etc/mainstay/ca"));
+        List.of(
+            readOnly("config", "/etc/mainstay/lb"),
+            readOnly("servers", "/etc/mainstay/servers"),
+            readOnly("ca", "/etc/mainstay/ca"));
     PodSpecBuilder pod =
         new PodSpecBuilder()
             .withTerminationGracePeriodSeconds(ConnectionLoad.STOP_SECONDS)
             .withInitContainers(check(lb, env, mounts))
             .withContainers(haproxy(lb, env, mounts, healthPort))
             .withVolumes(
-                configMap("config", configMapName), configMap("ca", "kube-root-ca.crt"), token());
+                configMap("config", configMapName),
+                servers(settings),
+                configMap("ca", "kube-root-ca.crt"),
+                token());
     return Operand.daemonSet(
         settings,
         Names.loadBalancer(settings.endpoint(), twin.text),
         twin.component.text(),
         Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, lb.caHash()),
         pod);
+  }
+
+  /** Projected, because such a volume is in memory, and HAProxy reads the list every second. */
+  private static Volume servers(ChildSettings settings) {
+    return new VolumeBuilder()
+        .withName("servers")
+        .withNewProjected()
+        .withDefaultMode(Operand.READABLE)
+        .addNewSource()
+        .withNewConfigMap()
+        .withName(Names.loadBalancerServers(settings.endpoint()))
+        .endConfigMap()
+        .endSource()
+        .endProjected()
+        .build();
   }
 
   /**
