@@ -292,6 +292,20 @@ public final class Mainstay {
     return cluster.kernelHolders(virtualIp(), alive);
   }
 
+  /** Returns the VRRP state that the node's agent reports, or empty text if there is none. */
+  public String vrrpState(LabNode node) {
+    try {
+      return new PartialFailures(this).agentStatus(node).at("/vrrp/0/state").asText();
+    } catch (LabException e) {
+      return ""; // The node is off, or its agent has not started yet.
+    }
+  }
+
+  /** Whether the node has the virtual IP or would take it, as its agent reports. */
+  public boolean takesPart(LabNode node) {
+    return List.of("MASTER", "BACKUP").contains(vrrpState(node));
+  }
+
   public LabNode etcdLeader() {
     return cluster.node(etcd().at("/status/leader/node").asText());
   }

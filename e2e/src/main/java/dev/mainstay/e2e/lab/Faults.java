@@ -58,6 +58,23 @@ public final class Faults {
     NodeSetup.awaitBooted(node);
   }
 
+  /**
+   * Like {@link #startNode}, and gives the node's interface another name until the next start. Only
+   * the static pods can start before that. The other faults of the network need the usual name.
+   */
+  public void startNodeWithInterface(LabNode node, String name) {
+    String script =
+        """
+        gateway=$(ip -o -4 route show default | cut -d" " -f3)
+        ip link set eth0 down
+        ip link set eth0 name "$0" up
+        ip route replace default via "$gateway" dev "$0"
+        lab-network
+        """;
+    startNode(node);
+    cluster.exec(node, "sh", "-ec", script, name).orThrow("renaming eth0 on " + node.name());
+  }
+
   /** Freezes all processes of a node. Its kernel still answers ARP, ping and TCP handshakes. */
   public Instant pauseNode(LabNode node) {
     Instant before = Instant.now();

@@ -291,6 +291,14 @@ public final class KubeadmCluster {
     return node;
   }
 
+  /**
+   * Starts a machine for {@link #join}. It has the name and the address after those of the newest
+   * control-plane node, and not those of a node that was just removed.
+   */
+  public LabNode addNextMachine(List<String> images) {
+    return addMachine(controlPlaneNodes().getLast().index() % 19 + 1, images);
+  }
+
   /** Starts a machine for the control plane, which has not joined yet. */
   LabNode addMachine(int index, List<String> images) {
     LabNode node = setup.create(setup.seed(index, true), kept);
@@ -321,6 +329,11 @@ public final class KubeadmCluster {
    */
   public void loseControlPlaneNode(LabNode node) {
     faults().killNode(node);
+    forgetControlPlaneNode(node);
+  }
+
+  /** Deletes the Node object and the machine of a control-plane node that is switched off. */
+  public void forgetControlPlaneNode(LabNode node) {
     nodes = others(node);
     Waiting.until(
         "Node " + node.name() + " is deleted",
