@@ -20,6 +20,8 @@ stage() {
       tee "$out/check/$node.on" >"$out/check/$node.conf"
   done
   sed -E 's/bind \*(:[0-9]+)/bind ::\1 v4v6/' operator/golden/haproxy/routed/haproxy.cfg >"$out/check/haproxy.cfg"
+  cp operator/golden/haproxy/routed/servers \
+    operator/controller/src/main/resources/dev/mainstay/operator/endpoint/dataplane/haproxy/servers.lua "$out/check"
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=kubernetes.default.svc \
     -keyout "$out/check/cluster.crt.key" -out "$out/check/cluster.crt" 2>"$out/openssl.log" || die 3 "$(<"$out/openssl.log")"
 }

@@ -3,6 +3,9 @@
 exec 2>/run/errors.log
 export REAL_CHECK=1 NODES='1 2 3' VIP=192.0.2.100
 VIPS=("$VIP" 2001:db8::100)
+mkdir -p /etc/mainstay/{lb,servers}
+cp /check/servers.lua /etc/mainstay/lb/
+cp /check/servers /etc/mainstay/servers/
 for script in await nodes partial lifetime; do
   # shellcheck source=/dev/null
   . "/check/$script.sh"
