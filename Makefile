@@ -78,7 +78,7 @@ bench: ## the fault table of Mainstay and the footprint of operator and node age
 bench-clients: ## how long watches, kubelet and kube-proxy do not work after a fault, beside two peers; over an hour, goes on where it was stopped (ARGS="--rows mainstay-balanced")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset clients $(ARGS)
 
-bench-maintenance: ## which writes fail in drains, a rolling reboot and the restarts of an upgrade, beside two peers; goes on where it was stopped (ARGS="--rows mainstay-balanced")
+bench-maintenance: ## which writes fail in drains, a rolling reboot, the restarts of an upgrade and the replacement of nodes, beside two peers; goes on where it was stopped (ARGS="--rows mainstay-balanced")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BenchMain --preset maintenance $(ARGS)
 
 bench-failover: ## how long new connections fail: every profile with 10 runs, every peer with 5; two hours and more, goes on where it was stopped (ARGS="--minutes 20")

@@ -43,17 +43,20 @@ public abstract class StaticPodPeer {
   }
 
   public void install() {
-    for (LabNode node : cluster.controlPlaneNodes()) {
-      files(node)
-          .forEach(
-              (path, content) -> {
-                cluster.write(node, path, content);
-                if (path.endsWith(".sh")) {
-                  cluster.exec(node, "chmod", "755", path).orThrow("chmod " + path);
-                }
-              });
-    }
+    cluster.controlPlaneNodes().forEach(this::installOn);
     awaitWhole(LIMIT);
+  }
+
+  /** Writes the files of one node, and does not wait. */
+  public void installOn(LabNode node) {
+    files(node)
+        .forEach(
+            (path, content) -> {
+              cluster.write(node, path, content);
+              if (path.endsWith(".sh")) {
+                cluster.exec(node, "chmod", "755", path).orThrow("chmod " + path);
+              }
+            });
   }
 
   public void remove() {
@@ -89,12 +92,13 @@ public abstract class StaticPodPeer {
 
   /** Whether all API servers answer and all processes run. */
   private boolean whole() {
-    return cluster.controlPlaneNodes().stream()
-        .allMatch(
-            node ->
-                serves(node, "https://127.0.0.1:6443/readyz")
-                    && processes().stream()
-                        .noneMatch(p -> cluster.faults().processes(node, p).isEmpty()));
+    return cluster.controlPlaneNodes().stream().allMatch(this::standsBy);
+  }
+
+  /** Whether the node's API server answers and all processes run there. */
+  public boolean standsBy(LabNode node) {
+    return serves(node, "https://127.0.0.1:6443/readyz")
+        && processes().stream().noneMatch(p -> cluster.faults().processes(node, p).isEmpty());
   }
 
   private boolean serves(LabNode node, String url) {

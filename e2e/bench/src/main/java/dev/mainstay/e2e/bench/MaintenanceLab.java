@@ -72,6 +72,11 @@ final class MaintenanceLab {
     List<LabNode> nodes = cluster.controlPlaneNodes();
     LabNode node = nodes.get((number - 1) % nodes.size());
     try {
+      if (scenario == Scenario.NODE_CHANGES) {
+        try (WriteLoad load = startLoad()) {
+          return new NodeChangesMeasurement(lab, server()).take(load);
+        }
+      }
       Seen seen =
           switch (scenario) {
             case ETCD_STOP -> stopEtcd();
@@ -227,8 +232,11 @@ final class MaintenanceLab {
   }
 
   private Drain drain(LabNode node) {
-    String server = "https://" + Family.hostPort(installation.address(), installation.port());
-    return Drain.start(cluster, lab.worker(), server, node);
+    return Drain.start(cluster, lab.worker(), server(), node);
+  }
+
+  private String server() {
+    return "https://" + Family.hostPort(installation.address(), installation.port());
   }
 
   private LabNode next(LabNode node) {

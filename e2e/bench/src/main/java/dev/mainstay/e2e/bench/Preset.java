@@ -7,6 +7,7 @@ import dev.mainstay.e2e.bench.result.FailoverSection;
 import dev.mainstay.e2e.bench.result.FaultTable;
 import dev.mainstay.e2e.bench.result.Ipv6Section;
 import dev.mainstay.e2e.bench.result.MaintenanceSection;
+import dev.mainstay.e2e.bench.result.NodeChangesSection;
 import dev.mainstay.e2e.bench.result.PartialFailuresSection;
 import dev.mainstay.e2e.bench.result.PreferLocalSection;
 import dev.mainstay.e2e.bench.result.RowKey;
@@ -55,7 +56,7 @@ public enum Preset {
                   ClientsSection.tables(runs.withIpv6(false)).stream(),
                   Stream.of(Ipv6Section.table(runs.withIpv6(true))))
               .toList();
-      case MAINTENANCE -> List.of(MaintenanceSection.table(runs));
+      case MAINTENANCE -> List.of(MaintenanceSection.table(runs), NodeChangesSection.table(runs));
       case PREFER_LOCAL -> List.of(PreferLocalSection.table(runs));
       case PARTIAL_FAILURES ->
           List.of(PartialFailuresSection.table(runs), PartialFailuresSection.slowLeader(runs));
@@ -123,7 +124,7 @@ public enum Preset {
     if (scenario == Scenario.THREE_DRAINS || scenario == Scenario.UNSAFE_DRAIN) {
       return key.system().competitor() ? 1 : 3;
     }
-    return 5;
+    return scenario == Scenario.NODE_CHANGES ? 3 : 5;
   }
 
   private static int partialFailures(RowKey key) {
@@ -139,7 +140,7 @@ public enum Preset {
       case API_SERVER_KILL, HAPROXY_KILL, KEEPALIVED_KILL -> 5;
       case SWITCHOVER, ROLLOUT -> 3;
       case UPGRADE, OTHER_NODE_KILL, ETCD_STOP -> 0;
-      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> 0;
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN, NODE_CHANGES -> 0;
       case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER -> 0;
     };
   }

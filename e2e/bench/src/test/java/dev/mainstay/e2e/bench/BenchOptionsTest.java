@@ -103,10 +103,20 @@ class BenchOptionsTest {
     // When, Then
     assertThat(shown(parse("--preset maintenance --runs kubeadm-document=0", null, null)))
         .isEqualTo(
-            "etcd-stop=5 reboot=5 drained-restart=5 three-drains=3 unsafe-drain=3"
+            "etcd-stop=5 reboot=5 drained-restart=5 three-drains=3 unsafe-drain=3 node-changes=3"
                 + " kube-vip-default/etcd-stop=5 kube-vip-default/reboot=5"
                 + " kube-vip-default/drained-restart=5 kube-vip-default/three-drains=1"
-                + " kube-vip-default/unsafe-drain=1");
+                + " kube-vip-default/unsafe-drain=1 kube-vip-default/node-changes=3");
+  }
+
+  @Test
+  void nodeChangesCanBeMeasuredAlone() {
+    // When, Then
+    assertThat(
+            shown(
+                parse(
+                    "--preset maintenance --rows node-changes --runs node-changes=1", null, null)))
+        .isEqualTo("node-changes=1 kube-vip-default/node-changes=1");
   }
 
   @ParameterizedTest

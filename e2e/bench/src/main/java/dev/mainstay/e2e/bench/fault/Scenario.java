@@ -35,6 +35,8 @@ public enum Scenario {
   THREE_DRAINS("three-drains", 5, 60),
   /** A node is drained while another one is dead. */
   UNSAFE_DRAIN("unsafe-drain", 5, 100),
+  /** A fourth node joins, and then the three old nodes are replaced in turn. */
+  NODE_CHANGES("node-changes", 5, 400),
   DEAF_HOLDER("deaf-holder", 2, 60),
   DEAF_STANDBY("deaf-standby", 2, 60),
   FIREWALL("firewall", 2, 60),
@@ -95,7 +97,8 @@ public enum Scenario {
     return this == REBOOT
         || this == DRAINED_RESTART
         || this == THREE_DRAINS
-        || this == UNSAFE_DRAIN;
+        || this == UNSAFE_DRAIN
+        || this == NODE_CHANGES;
   }
 
   /** Whether keepalived's timers influence the result. */

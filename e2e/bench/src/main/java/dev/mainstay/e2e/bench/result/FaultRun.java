@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients what real clients noticed; null if the run had none
  * @param drains null if no node was drained
  * @param writes null unless the duration of writes is the result
+ * @param nodeChanges null unless nodes were replaced
  */
 @JsonPropertyOrder({
   "at",
@@ -43,7 +44,8 @@ import org.jspecify.annotations.Nullable;
   "elapsedSeconds",
   "clients",
   "drains",
-  "writes"
+  "writes",
+  "nodeChanges"
 })
 public record FaultRun(
     String at,
@@ -59,7 +61,8 @@ public record FaultRun(
     long elapsedSeconds,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Drains drains,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteTimes writes) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteTimes writes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NodeChanges nodeChanges) {
 
   /**
    * More than two intervals of the probe. If an attempt starts later, the machine was overloaded.
@@ -87,6 +90,7 @@ public record FaultRun(
         seen.outages().stream().allMatch(OutageReport.Outage::over),
         1,
         elapsed.toSeconds(),
+        null,
         null,
         null,
         null);
@@ -117,6 +121,7 @@ public record FaultRun(
         elapsed.toSeconds(),
         null,
         null,
+        null,
         null);
   }
 
@@ -137,13 +142,48 @@ public record FaultRun(
         elapsed.toSeconds(),
         null,
         drains,
+        null,
         null);
   }
 
   /** A run that has no outage as its result, but the duration of writes. */
   public static FaultRun ofTimes(Instant struck, WriteTimes times, Duration elapsed) {
     return new FaultRun(
-        struck.toString(), 0, 0, 0, 0, 0, null, 0, true, 1, elapsed.toSeconds(), null, null, times);
+        struck.toString(),
+        0,
+        0,
+        0,
+        0,
+        0,
+        null,
+        0,
+        true,
+        1,
+        elapsed.toSeconds(),
+        null,
+        null,
+        times,
+        null);
+  }
+
+  /** A run that has no outage as its result, but what a change of the nodes costs. */
+  public static FaultRun ofNodeChanges(Instant began, NodeChanges changes, Duration elapsed) {
+    return new FaultRun(
+        began.toString(),
+        0,
+        0,
+        0,
+        0,
+        0,
+        null,
+        0,
+        true,
+        1,
+        elapsed.toSeconds(),
+        null,
+        null,
+        null,
+        changes);
   }
 
   /** Returns whether the probe was late. The figures are then doubtful. */
@@ -195,11 +235,15 @@ public record FaultRun(
         elapsedSeconds,
         times,
         drains,
-        writes);
+        writes,
+        nodeChanges);
   }
 
   /** Returns one line for the console. */
   public String text() {
+    if (nodeChanges != null) {
+      return nodeChanges.toString();
+    }
     if (writes != null) {
       return "ms on new and on open connections, before and with the fault: " + writes.cells();
     }

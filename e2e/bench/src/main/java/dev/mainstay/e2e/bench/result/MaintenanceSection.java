@@ -93,7 +93,7 @@ public final class MaintenanceSection {
     return Objects.requireNonNull(run.drains());
   }
 
-  private static String seconds(long millis) {
+  static String seconds(long millis) {
     return String.format(Locale.ROOT, "%.1f", millis / 1000.0);
   }
 }

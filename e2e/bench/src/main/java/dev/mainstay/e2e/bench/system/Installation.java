@@ -32,6 +32,14 @@ public interface Installation {
   /** After {@link #installForDrains}, waits until the system would let any one node go. */
   default void awaitDrainable() {}
 
+  /** Gives a new machine what the system needs there, before the machine joins. */
+  default void installOn(LabNode machine) {}
+
+  /** Whether the node has the address or would take it. */
+  default boolean standsBy(LabNode node) {
+    throw new UnsupportedOperationException("this system is not measured with new nodes");
+  }
+
   /** Removes the system completely, so that the next one has the whole machine. */
   void remove();
 

@@ -55,7 +55,7 @@ final class KubeVipInstallation extends KubeVip implements Competitor {
       case ETCD_STOP -> List.of(new EtcdStop(cluster()));
       case API_SERVER_KILL -> List.of(ProcessKill.apiServer(cluster()));
       case HAPROXY_KILL, KEEPALIVED_KILL, SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
-      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN, NODE_CHANGES -> List.of();
       case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
           List.of();
     };

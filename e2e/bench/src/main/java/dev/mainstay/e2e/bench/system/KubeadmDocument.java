@@ -57,7 +57,7 @@ final class KubeadmDocument extends StaticPodPeer implements Competitor {
       case HAPROXY_KILL -> List.of(ProcessKill.haproxy(cluster(), PORT));
       case KEEPALIVED_KILL -> List.of(ProcessKill.keepalived(cluster()));
       case SWITCHOVER, ROLLOUT, UPGRADE -> List.of();
-      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN, NODE_CHANGES -> List.of();
       case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
           List.of();
     };

@@ -139,7 +139,13 @@ public final class MainstayInstallation implements Installation {
 
   @Override
   public void awaitWhole(Duration limit) {
-    mainstay().awaitSettled(3, 1, limit);
+    int nodes = cluster.controlPlaneNodes().size();
+    mainstay().awaitSettled(nodes, (nodes - 1) / 2, limit);
+  }
+
+  @Override
+  public boolean standsBy(LabNode node) {
+    return mainstay().takesPart(node);
   }
 
   /** With two addresses, first brings both to one node, so that a fault hits both. */
@@ -227,7 +233,7 @@ public final class MainstayInstallation implements Installation {
       case KEEPALIVED_KILL -> List.of(ProcessKill.keepalived(cluster));
       case SWITCHOVER -> List.of(new Switchover(mainstay()));
       case ROLLOUT -> List.of(new RollOut(mainstay(), List.of(idleSeconds(600), idleSeconds(900))));
-      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> List.of();
+      case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN, NODE_CHANGES -> List.of();
       case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
           List.of();
       case UPGRADE -> {

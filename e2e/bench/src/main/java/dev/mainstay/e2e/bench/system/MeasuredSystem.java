@@ -132,6 +132,7 @@ public enum MeasuredSystem {
       case KEEPALIVED_KILL -> mainstay() || this == KUBEADM_DOCUMENT;
       case ROLLOUT, UPGRADE -> mainstay();
       case REBOOT, DRAINED_RESTART, THREE_DRAINS, UNSAFE_DRAIN -> WITH_CLIENTS.contains(this);
+      case NODE_CHANGES -> this == MAINSTAY_BALANCED || this == KUBE_VIP_DEFAULT;
       case DEAF_HOLDER, DEAF_STANDBY, FIREWALL, LOST_PEERS, SMALL_MTU, HEAVY_LOSS, SLOW_LEADER ->
           this == MAINSTAY_BALANCED || this == KUBE_VIP_DEFAULT;
     };

@@ -80,6 +80,7 @@ class BenchmarksPageTest {
     tables.add(PartialFailuresSection.slowLeader(FaultTable.EMPTY));
     tables.add(PartialFailuresSection.idle(IdleTable.EMPTY));
     tables.add(MaintenanceSection.table(FaultTable.EMPTY));
+    tables.add(NodeChangesSection.table(FaultTable.EMPTY));
     tables.add(ServicesSection.table(List.of()));
     tables.add(BackupSection.table(List.of(), HERE.machine()));
     tables.add(ExportSection.table(List.of(), HERE.machine()));

@@ -45,6 +45,7 @@ public final class Samples {
         seconds,
         null,
         null,
+        null,
         null);
   }
 }
