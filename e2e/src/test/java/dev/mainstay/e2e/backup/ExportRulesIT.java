@@ -71,6 +71,8 @@ class ExportRulesIT {
           ServiceAccount | metadata: {name: "default"} | recreates it | default_account
           ServiceAccount | metadata: {name: "default"}, automountServiceAccountToken: false | default_account | ./20-
           Job | apiVersion: "example.com/v1" | ./60-job_a | left-out
+          Widget | items: [] | Widget a: NOT RESTORED | work/made
+          Widget | spec: {items: []} | ./work/made | left-out
           Widget | metadata: {name: ("a:b", "a b")} | ./60-widget_a_b_2.json | _3.json
           Widget | metadata: {name: ("a" * 253)} | aaa.json | left-out
           Widget | metadata: {name: "../a\\nbefore b", deletionTimestamp: "now"} | widget_.._a_before_b | work/before

@@ -4,6 +4,7 @@
 # Prints a program for jq 1.6 or newer. It gets $volumes, $services and $workloads of the namespace, and
 # $keep_status for a kind whose status is written by users. It prints these lines:
 #   file PATH     followed by the object. kubectl creates the files in the order of their names
+#   made TEXT     an object that create.sh creates
 #   left TEXT     what is left out, and why
 #   note TEXT     what the reader must know
 #   before TEXT   a call of a function of create.sh; FILE stands for the last file
@@ -29,6 +30,10 @@ def is_made_again: controller as $owner | any({
 # The workload of a revision. It adopts them again, and so has its history and the pods that served.
 def workload: owner.uid as $uid
   | if id == "ReplicaSet.apps" or id == "ControllerRevision.apps" then [$workloads[] | select(.metadata.uid == $uid)][0] else null end;
+
+# kubectl takes an object with this field for a list, and creates its entries instead, of any kind and in any
+# namespace. Whoever may patch a custom resource whose CRD keeps unknown fields can add it.
+def is_list: has("items");
 def is_token: id == "Secret" and .type == "kubernetes.io/service-account-token";
 def is_default_account: id == "ServiceAccount" and .metadata.name == "default";
 def has_selector: .metadata.name as $name | any($services[]; .metadata.name == $name and .spec.selector != null);
@@ -39,7 +44,8 @@ def drop_annotations($pattern):
 
 # A controller would make a Secret or a claim again too, but with another password or without the data.
 def why_left_out:
-  if id == "Namespace" or (id == "PersistentVolumeClaim" and controller != "Pod") then null
+  if is_list then "it has the field items, so kubectl would create the entries of that field instead"
+  elif id == "Namespace" or (id == "PersistentVolumeClaim" and controller != "Pod") then null
   elif .metadata.deletionTimestamp then "it was being deleted"
   elif id == "Job.batch" then "it would run again"
   elif id == "Pod" and (.status.phase == "Succeeded" or .status.phase == "Failed") then "it had finished"
@@ -88,7 +94,7 @@ def cleaned:
   | if $keep_status then . else del(.status) end;
 
 def file_name($prefix): $prefix + ("\(.kind | ascii_downcase)_\(.metadata.name)" | gsub("[^A-Za-z0-9._-]"; "_"))[:200];
-def file($prefix): "file " + file_name($prefix), cleaned;
+def file($prefix): "file " + file_name($prefix), cleaned, (select($prefix != "left-out/") | title | line("made"));
 
 # The tests keep the patch from taking a volume that is in use, or that another claim has used since.
 def bind_again:
@@ -119,7 +125,8 @@ def settings_of_default_account:
   | "before default_account FILE", "note \(title): create.sh adds the settings that it lacks, such as imagePullSecrets.";
 
 def notes_of_left_out:
-  if .metadata.deletionTimestamp then empty
+  if is_list then "NOT RESTORED. Never give its file to kubectl as it is: the field items can hold objects of any kind and namespace."
+  elif .metadata.deletionTimestamp then empty
   elif is_snapshot and content then
     "its data is in the \(.kind)Content \(content), if that was retained. To use it, remove the uid of its reference to the snapshot, and move the file up from left-out."
   elif why_left_out == "it belongs to its \(owner.kind)" and controller != "Job.batch" then
@@ -129,7 +136,8 @@ def notes_of_left_out:
 if id == "CustomResourceDefinition.apiextensions.k8s.io" then
   file("cluster/"), "before definition FILE"
 elif why_left_out then
-  file("left-out/"), ("\(title): \(why_left_out)" | line("left")), settings_of_default_account, ("\(title): \(notes_of_left_out)" | line("note"))
+  file("left-out/"), ("\(title): \(why_left_out)" | line("left")), settings_of_default_account, ("\(title): \(notes_of_left_out)" | line("note")),
+  (select(is_list) | "before list FILE")
 else
   file("\(rank)-"), ("\(title): \(notes)" | line("note")),
   (workload | values | "before revision_of FILE \(file_name("\(rank)-")).json"),

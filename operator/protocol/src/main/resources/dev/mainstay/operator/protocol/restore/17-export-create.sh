@@ -30,13 +30,34 @@ merge() {
     { [ -z "$patch" ] || printf %s "$patch" | api patch -f "$1" --type merge --patch-file /dev/stdin; }
 }
 
+list() {
+  [ ! -e "$1" ] || problem "$1" "it has the field items, so kubectl would create the entries of that field instead.\
+ Remove the field and keep the file beside create.sh, or delete the file."
+}
+
+# Succeeds if kubectl takes the file for the one object that it names. Tenants have written its content.
+check() {
+  ! jq -e 'has("items")' "$1" >/dev/null 2>&1 || { list "$1"; return 1; }
+  dry_run="api create --dry-run=client --validate=false -o json -f"
+  found=$($dry_run "$1" 2>/dev/null) || { problem "$1" "$($dry_run "$1" 2>&1 >/dev/null)"; return 1; }
+  other=$(printf %s "$found" | jq -rs --slurpfile file "$1" '
+    def identity: [.apiVersion, .kind, .metadata.namespace, .metadata.name];
+    def title: "\(.kind) \([.metadata.namespace, .metadata.name | values] | join("/"))";
+    select(map(identity) != [$file[0] | identity])
+    | "kubectl would create \(map(title) | join(", ")), and not \($file[0] | title)." | gsub("[^ -~]"; "?")') ||
+    other="jq cannot read it."
+  [ -z "$other" ] || { problem "$1" "$other Correct the file or the CRD of its kind, or delete the file."; return 1; }
+}
+
 definition() {
+  check "$1" || return
   is "$1" true || { create "$1" && sleep 2 && api wait --for condition=Established -f "$1"; } || problem "$1" "$answer"
 }
 
 # volume FILE PATCH frees a retained volume for its claim, unless that is done.
 # shellcheck disable=SC2016 # Here and below, these are variables of jq.
 volume() {
+  check "$1" || return
   is "$1" '.status.phase != "Released" and (.spec.claimRef | [.namespace, .name]) == ($old.spec.claimRef | [.namespace, .name])' ||
     create "$1" || api patch -f "$1" --type json -p "$2" ||
     problem "$1" "the volume cannot be bound again. See with kubectl get pv whether another claim has used it since the backup."
@@ -49,7 +70,7 @@ default_account() { account=$1; }
 # Before the first pod, which gets the account's pull secrets only when it is created.
 # shellcheck disable=SC2016
 complete_account() {
-  create "$account" || merge "$account" '. as $now | ($old | del(.secrets)) * .
+  ! check "$account" || create "$account" || merge "$account" '. as $now | ($old | del(.secrets)) * .
     | if $old.imagePullSecrets then .imagePullSecrets += $old.imagePullSecrets - .imagePullSecrets else . end
     | select(. != $now)' || problem "$account" "its settings are not restored. Once they are, restart the pods that need them."
   account=''
@@ -63,6 +84,7 @@ with_another_address() {
 
 # shellcheck disable=SC2016
 restore() {
+  check "$1" || return
   if create "$1"; then :
   elif is "$1" '.metadata.deletionTimestamp == null'; then
     echo "$1: already exists, and stays as it is"

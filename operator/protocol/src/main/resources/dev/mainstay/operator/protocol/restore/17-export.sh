@@ -100,10 +100,12 @@ write_report() {
     if [[ -s $work/unread ]] && cannot_decrypt; then say "$OLD_KEY_REMEDY"; fi
     section "Check:" "$work/note"
   } >"$draft/report.txt"
+  summary=$(<"$draft/report.txt")
+  section "create.sh creates these objects, unless they exist:" "$work/made" >>"$draft/report.txt"
 }
 
 command_export() {
-  local namespace draft work kind status=0
+  local namespace draft work kind summary status=0
   read_copy_options "$@"
   [[ ${#words[@]} == 2 && -n ${words[0]} && ${#for_kubectl[@]} == 0 ]] ||
     fail "export takes a backup and a namespace." "For example: $SELF export NAME shop"
@@ -139,7 +141,7 @@ command_export() {
   rm -r "$work"
   mv -T "$draft" "$output"
 
-  say "$(<"$output/report.txt")" "" "The cluster is unchanged. Read the files, and then run this with an administrator's KUBECONFIG:" \
+  say "$summary" "" "The cluster is unchanged. Read the files, and then run this with an administrator's KUBECONFIG:" \
     "  sh $(printf %q "$output/create.sh")" "Delete that directory afterwards: its Secrets are not encrypted."
   exit "$status"
 }
