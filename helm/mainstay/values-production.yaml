@@ -10,9 +10,10 @@ backup:
 maintenance:
   enabled: true
 
-# Refuses a Service that would take a port of the control plane on a virtual IP.
+# Refuses a Service that would take a port of the control plane on a virtual IP, or on a control-plane node's own address.
 serviceGuard:
   enabled: true
+  nodeAddresses: true
 
 # Refuses to delete Mainstay's namespace, which would remove the virtual IPs.
 deletionGuard:

@@ -63,6 +63,8 @@ serviceGuard:
   # Refuses a Service whose externalIPs would take a port of the control plane on a virtual IP, and so
   # cut the nodes off from the API. See docs/security.md.
   enabled: false
+  # With enabled, also refuses such a port on a control-plane node's own address.
+  nodeAddresses: false
 
 deletionGuard:
   # Refuses to delete the release's namespace, which would remove the virtual IPs. The policy stays after

@@ -162,6 +162,51 @@ class ServiceGuardE2E {
     awaitAdmitted();
   }
 
+  /** No endpoint is left, and this policy needs none. */
+  @Test
+  @Order(6)
+  void addressOfANodeIsGuardedOnlyOnRequest() {
+    // Given
+    String node = cluster.liveControlPlaneNode().address();
+    assertAnswer(dryRun("new", node, "6443"), null);
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: Node
+        metadata: {name: worker}
+        status: {addresses: [{type: InternalIP, address: 192.0.2.21}]}
+        """);
+
+    // When
+    var _ =
+        helm.upgrade(false, NO_OPERATOR, Mainstay.SERVICE_GUARD, "serviceGuard.nodeAddresses=true");
+
+    // Then
+    awaitRefused(node);
+  }
+
+  @ParameterizedTest
+  @Order(7)
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          EXTERNAL_IPS,   PORTS,     REFUSAL
+          NODE,           80 6443,   That is an address of Node
+          192.0.2.1 NODE, 2380,      port 2380
+          NODE,           9430,      port 9430
+          ::ffff:NODE,    10250,     port 10250
+          NODE,           22 80 443,
+          NODE,           6443/UDP,
+          192.0.2.21,     6443,
+          """)
+  void portOfTheControlPlaneIsRefusedOnItsNodes(
+      String addresses, String ports, @Nullable String refusal) {
+    String node = cluster.liveControlPlaneNode().address();
+
+    assertAnswer(dryRun("new", addresses.replace("NODE", node), ports), refusal);
+  }
+
   /** The second one has an edit that is held back, so it still serves 192.0.2.102:7443. */
   private static void createEndpoints() {
     cluster.apply(
