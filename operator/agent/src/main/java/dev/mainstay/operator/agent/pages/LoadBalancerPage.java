@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.pages;
 
+import dev.mainstay.operator.protocol.http.Page;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

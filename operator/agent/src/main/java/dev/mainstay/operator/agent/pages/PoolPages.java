@@ -1,5 +1,8 @@
 package dev.mainstay.operator.agent.pages;
 
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.Pages;
+import dev.mainstay.operator.protocol.http.Request;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolReport;

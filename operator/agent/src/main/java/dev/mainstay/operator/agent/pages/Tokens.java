@@ -1,6 +1,8 @@
 package dev.mainstay.operator.agent.pages;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.Request;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

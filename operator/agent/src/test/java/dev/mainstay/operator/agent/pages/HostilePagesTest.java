@@ -2,6 +2,8 @@ package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.http.PageServer;
+import dev.mainstay.operator.protocol.http.Pages;
 import dev.mainstay.operator.testing.ImageJvm;
 import java.io.BufferedReader;
 import java.io.IOException;

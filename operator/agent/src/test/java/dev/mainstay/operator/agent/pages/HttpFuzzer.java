@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.HttpConnection;
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.Request;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.testing.Seeds;
 import java.io.ByteArrayInputStream;

@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.protocol.http.Page;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

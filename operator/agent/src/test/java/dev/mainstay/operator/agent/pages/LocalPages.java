@@ -4,6 +4,8 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 
 import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.pages.NodePages.Content;
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.PageServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -4,6 +4,8 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.pages.NodePages.Content;
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.Request;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
 import java.util.Optional;

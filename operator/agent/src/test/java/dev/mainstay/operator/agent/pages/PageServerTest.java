@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.protocol.http.PageServer;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

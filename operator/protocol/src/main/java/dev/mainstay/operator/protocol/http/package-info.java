@@ -1,4 +1,4 @@
-/** How operator and agents ask each other for pages. */
+/** How operator and agents serve pages, and ask each other for them. */
 @NullMarked
 package dev.mainstay.operator.protocol.http;
 

@@ -1,11 +1,11 @@
-package dev.mainstay.operator.agent.pages;
+package dev.mainstay.operator.protocol.http;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** An answer. {@code headers}: further lines, each with its end. */
 public record Page(int code, String type, String headers, String body) {
-  static Page text(int code, String text) {
+  public static Page text(int code, String text) {
     return new Page(code, "text/plain", "", text);
   }
 
@@ -15,7 +15,7 @@ public record Page(int code, String type, String headers, String body) {
    * @param last whether the connection ends after it
    * @param head whether the client wants no body
    */
-  byte[] bytes(boolean last, boolean head) {
+  public byte[] bytes(boolean last, boolean head) {
     byte[] content = body.getBytes(StandardCharsets.UTF_8);
     byte[] lines =
         "HTTP/1.1 %d %s\r\nContent-Type: %s\r\nContent-Length: %d\r\n%s%s\r\n"

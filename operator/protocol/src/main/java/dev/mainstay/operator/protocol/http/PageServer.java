@@ -1,6 +1,5 @@
-package dev.mainstay.operator.agent.pages;
+package dev.mainstay.operator.protocol.http;
 
-import dev.mainstay.operator.protocol.http.PortLimits;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;

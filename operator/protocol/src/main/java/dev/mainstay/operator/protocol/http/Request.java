@@ -1,4 +1,4 @@
-package dev.mainstay.operator.agent.pages;
+package dev.mainstay.operator.protocol.http;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public record Request(String method, String target, String authorization, boolea
   }
 
   /** Empty text if there is none. */
-  String query() {
+  public String query() {
     return target.substring(Math.min(path().length() + 1, target.length()));
   }
 
@@ -25,7 +25,7 @@ public record Request(String method, String target, String authorization, boolea
    *
    * @param head all lines before the empty one
    */
-  static Optional<Request> parse(String head) {
+  public static Optional<Request> parse(String head) {
     String[] lines = head.split("\n", -1);
     String[] first = lines[0].stripTrailing().split(" ", -1);
     if (first.length != 3 || !first[2].startsWith("HTTP/1.") || !first[1].startsWith("/")) {

@@ -1,4 +1,4 @@
-package dev.mainstay.operator.agent.pages;
+package dev.mainstay.operator.protocol.http;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 
