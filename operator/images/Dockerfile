@@ -61,13 +61,13 @@ RUN mkdir -p /usr/share/man/man1 \
  && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt install -y -q --no-install-recommends \
       openjdk-25-jdk-headless binutils gcc libc6-dev
 # What jdeps names for target/lib, less three that are only looked for: java.compiler (annotation
-# processing), java.desktop and java.sql (Jackson and Micrometer do without); plus the HTTP server,
-# and jdk.net for a socket option of the agent.
+# processing), java.desktop and java.sql (Jackson and Micrometer do without);
+# plus jdk.net for a socket option of the agent.
 # Elliptic curves have been part of java.base since JDK 22.
 # No public CAs: the operator trusts the cluster's CA and etcd's, both given as files.
 # The archive for uncompressed pointers (heaps over 32 GiB) and that for compact headers stay out.
 RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
-      --add-modules java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported \
+      --add-modules java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.management,jdk.net,jdk.unsupported \
       --strip-debug --no-header-files --no-man-pages --generate-cds-archive --output /opt/java \
  && find /opt/java -name 'classes*.jsa' ! -name classes.jsa -delete \
  && rm -f /opt/java/lib/security/cacerts \

@@ -163,16 +163,17 @@ spec:
         ports:
         - {name: http, containerPort: {{ $operator.port }}}
         # The reconcilers come and go with the Lease and the API; none of that is a reason to restart.
+        # The replica reserves connections for 127.0.0.1, so no other machine can make a probe fail.
         livenessProbe:
-          httpGet: {path: /healthz, port: http}
+          httpGet: {host: 127.0.0.1, path: /healthz, port: http}
           periodSeconds: 10
           timeoutSeconds: 3
         readinessProbe:
-          httpGet: {path: /readyz, port: http}
+          httpGet: {host: 127.0.0.1, path: /readyz, port: http}
           periodSeconds: 5
           timeoutSeconds: 3
         startupProbe:
-          httpGet: {path: /healthz, port: http}
+          httpGet: {host: 127.0.0.1, path: /healthz, port: http}
           periodSeconds: 1
           timeoutSeconds: 1
           failureThreshold: 60

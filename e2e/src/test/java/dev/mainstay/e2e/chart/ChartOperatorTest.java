@@ -234,6 +234,7 @@ class ChartOperatorTest {
     assertThat(Chart.environment(operator)).containsEntry("MAINSTAY_HTTP_PORT", "9600");
     for (String probe : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
       assertThat(operator.path(probe).at("/httpGet/port").asText()).isEqualTo("http");
+      assertThat(operator.path(probe).at("/httpGet/host").asText()).isEqualTo("127.0.0.1");
     }
     assertThat(Chart.one(objects, "PrometheusRule").toString())
         .contains("127.0.0.1:9600", "port 9600")

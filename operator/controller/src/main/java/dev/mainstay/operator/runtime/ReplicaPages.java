@@ -47,7 +47,6 @@ record ReplicaPages(
             this::leading);
     return new HttpPages(
             new InetSocketAddress(settings.httpPort()),
-            probes.threads,
             probes.json,
             probes.targets::token,
             settings.namespace())

@@ -1,41 +1,40 @@
 package dev.mainstay.operator.runtime.pages;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
+import dev.mainstay.operator.protocol.http.Page;
+import dev.mainstay.operator.protocol.http.PageServer;
+import dev.mainstay.operator.protocol.http.Pages;
+import dev.mainstay.operator.protocol.http.Request;
+import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP pages of one replica. They show what the probes hold in memory. So they also answer
  * while no API server does, which is when they are needed most.
  */
 public final class HttpPages implements AutoCloseable {
-  /**
-   * Connections that may wait to be accepted. With the default of 50, a burst of clients could keep
-   * out the health checks of the kubelet.
-   */
-  private static final int BACKLOG = 1024;
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPages.class);
 
-  // Anybody may connect, and the server reads the headers before a handler can check the token. So
-  // the server needs limits. It reads them once, from these properties; most of them are off by
-  // default. A connection takes up to 40 KiB of heap, so there is room for all of them.
-  static {
-    System.setProperty("jdk.httpserver.maxConnections", "1200");
-    System.setProperty("sun.net.httpserver.maxReqHeaderSize", "4096"); // bytes
-    System.setProperty("sun.net.httpserver.maxReqTime", "5"); // seconds, also for idle connections
-    System.setProperty("sun.net.httpserver.maxRspTime", "10"); // seconds
-    // Milliseconds between checks for idle connections.
-    System.setProperty("sun.net.httpserver.clockTick", "1000");
-  }
+  /**
+   * Connections from 127.0.0.1, which no other machine can take. The kubelet shares that address
+   * with the node's agents and users. The heap has room for all of them.
+   */
+  private static final int LOCAL_CONNECTIONS = 1200;
 
   private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
@@ -43,9 +42,17 @@ public final class HttpPages implements AutoCloseable {
 
   /** The page has no scripts, and loads nothing. */
   private static final String HTML_POLICY =
-      "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+      "Content-Security-Policy: default-src 'none'; style-src 'unsafe-inline';"
+          + " frame-ancestors 'none'\r\n";
 
-  private final HttpServer server;
+  private static final String ASK_FOR_TOKEN =
+      "WWW-Authenticate: Bearer\r\nWWW-Authenticate: Basic realm=\"Mainstay\"\r\n";
+  private static final Page NOT_FOUND = plain(404, "not found\n");
+
+  /** The first path with which a request begins is the longest. */
+  private final Map<String, Pages> paths = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
+
+  private final PageServer server;
   private final ObjectMapper json;
   private final Supplier<StatusToken> token;
   private final String namespace;
@@ -58,22 +65,38 @@ public final class HttpPages implements AutoCloseable {
    * @param namespace that has the Secret with the token
    */
   public HttpPages(
-      InetSocketAddress at,
-      ExecutorService threads,
-      ObjectMapper json,
-      Supplier<StatusToken> token,
-      String namespace)
+      InetSocketAddress at, ObjectMapper json, Supplier<StatusToken> token, String namespace)
       throws IOException {
     this.namespace = namespace;
     this.json = json;
     this.token = token;
-    this.server = HttpServer.create(at, BACKLOG);
-    server.setExecutor(threads);
-    server.start();
+    this.server =
+        new PageServer(
+            at,
+            this::answer,
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            LOCAL_CONNECTIONS);
+    Thread.ofPlatform().name("pages").daemon().start(server::run);
   }
 
-  InetSocketAddress address() {
-    return server.getAddress();
+  int port() {
+    return server.port();
+  }
+
+  private Page answer(Request request, IpAddress source) {
+    if (!request.method().equals("GET")) {
+      return new Page(405, TEXT, "Allow: GET\r\n", "");
+    }
+    try {
+      return paths.entrySet().stream()
+          .filter(path -> request.path().startsWith(path.getKey()))
+          .findFirst()
+          .map(path -> path.getValue().answer(request, source))
+          .orElse(NOT_FOUND);
+    } catch (RuntimeException e) {
+      LOG.atWarn().addKeyValue("error", RootCause.of(e)).log("cannot answer an HTTP request");
+      return plain(500, "this page has failed; the replica's log has the cause\n");
+    }
   }
 
   /**
@@ -86,21 +109,17 @@ public final class HttpPages implements AutoCloseable {
 
   /** Adds a page that needs no token, for the node agents. Without a text it answers 503. */
   public HttpPages open(String path, Supplier<Optional<String>> page) {
-    server.createContext(
-        path,
-        exchange -> {
-          Optional<String> text = page.get();
-          send(exchange, text.isPresent() ? 200 : 503, TEXT, text.orElse("not yet\n"));
-        });
+    paths.put(
+        path, (_, _) -> page.get().map(text -> plain(200, text)).orElse(plain(503, "not yet\n")));
     return this;
   }
 
   public HttpPages text(String path, Supplier<String> page) {
-    return guarded(path, exchange -> send(exchange, 200, TEXT, page.get()));
+    return guarded(path, _ -> plain(200, page.get()));
   }
 
   public HttpPages json(String path, Supplier<Object> page) {
-    return guarded(path, exchange -> send(exchange, 200, JSON, pretty(page.get())));
+    return guarded(path, _ -> pretty(page.get()));
   }
 
   /**
@@ -110,26 +129,16 @@ public final class HttpPages implements AutoCloseable {
    */
   public HttpPages report(
       String path, Supplier<Object> page, Supplier<String> text, Supplier<String> html) {
-    guarded(
-        path,
-        exchange -> {
-          if (wantsText(exchange)) {
-            send(exchange, 200, TEXT, text.get());
-          } else {
-            send(exchange, 200, JSON, pretty(page.get()));
-          }
-        });
+    guarded(path, request -> wantsText(request) ? plain(200, text.get()) : pretty(page.get()));
     return guarded(
         "/",
-        exchange -> {
-          if (!exchange.getRequestURI().getPath().equals("/")) {
-            send(exchange, 404, TEXT, "not found\n");
-          } else if (accepted(exchange).contains("text/html")) {
-            exchange.getResponseHeaders().set("Content-Security-Policy", HTML_POLICY);
-            send(exchange, 200, HTML, html.get());
-          } else {
-            send(exchange, 200, TEXT, text.get());
+        request -> {
+          if (!request.path().equals("/")) {
+            return NOT_FOUND;
           }
+          return request.accept().contains("text/html")
+              ? new Page(200, HTML, HTML_POLICY, html.get())
+              : plain(200, text.get());
         });
   }
 
@@ -137,19 +146,13 @@ public final class HttpPages implements AutoCloseable {
    * Adds a page that needs the token. Clients on this node need none: they already have access to
    * the node, or permission for kubectl port-forward.
    */
-  private HttpPages guarded(String path, HttpHandler page) {
-    server.createContext(
+  private HttpPages guarded(String path, Function<Request, Page> page) {
+    paths.put(
         path,
-        exchange -> {
-          if (exchange.getRemoteAddress().getAddress().isLoopbackAddress()
-              || token.get().accepts(exchange.getRequestHeaders().getFirst("Authorization"))) {
-            page.handle(exchange);
-          } else {
-            exchange.getResponseHeaders().add("WWW-Authenticate", "Bearer");
-            exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"Mainstay\"");
-            send(exchange, 401, TEXT, noToken());
-          }
-        });
+        (request, source) ->
+            source.inet().isLoopbackAddress() || token.get().accepts(request.authorization())
+                ? page.apply(request)
+                : new Page(401, TEXT, ASK_FOR_TOKEN, noToken()));
     return this;
   }
 
@@ -165,38 +168,28 @@ public final class HttpPages implements AutoCloseable {
     While the API is down, nobody can read the Secret. On a control-plane node no token is needed:
     ssh -L %1$d:127.0.0.1:%1$d NODE, then open http://127.0.0.1:%1$d
     """
-        .formatted(address().getPort(), namespace);
+        .formatted(port(), namespace);
   }
 
-  private static String accepted(HttpExchange exchange) {
-    return String.join(",", exchange.getRequestHeaders().getOrDefault("Accept", List.of()));
+  private static boolean wantsText(Request request) {
+    return request.accept().contains("text/plain") && !request.accept().contains(JSON);
   }
 
-  private static boolean wantsText(HttpExchange exchange) {
-    String accept = accepted(exchange);
-    return accept.contains("text/plain") && !accept.contains(JSON);
+  private static Page plain(int code, String text) {
+    return new Page(code, TEXT, "", text);
   }
 
-  private String pretty(Object page) throws IOException {
-    return json.writerWithDefaultPrettyPrinter().writeValueAsString(page) + "\n";
+  private Page pretty(Object page) {
+    try {
+      return new Page(
+          200, JSON, "", json.writerWithDefaultPrettyPrinter().writeValueAsString(page) + "\n");
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
-  public void close() {
-    server.stop(0);
-  }
-
-  private static void send(HttpExchange exchange, int code, String type, String body)
-      throws IOException {
-    try (exchange) {
-      if (!exchange.getRequestMethod().equals("GET")) {
-        exchange.sendResponseHeaders(405, -1);
-        return;
-      }
-      byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", type);
-      exchange.sendResponseHeaders(code, bytes.length);
-      exchange.getResponseBody().write(bytes);
-    }
+  public void close() throws IOException {
+    server.close();
   }
 }

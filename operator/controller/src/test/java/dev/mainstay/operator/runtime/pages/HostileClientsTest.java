@@ -92,13 +92,12 @@ class HostileClientsTest {
       var pages =
           new HttpPages(
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                  Executors.newVirtualThreadPerTaskExecutor(),
                   new ObjectMapper(),
                   () -> StatusToken.NONE,
                   "mainstay-system")
               .check("/healthz", () -> everythingElse.length > 0)
               .text("/metrics", () -> "m".repeat(50_000));
-      System.out.println(pages.address().getPort());
+      System.out.println(pages.port());
       Thread.sleep(Duration.ofMinutes(5));
     }
   }

@@ -11,22 +11,25 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpPagesTest {
   private final HttpClient http = HttpClient.newHttpClient();
@@ -53,6 +56,65 @@ class HttpPagesTest {
     assertThat(code("[::1]", "/status", null)).isEqualTo(200);
   }
 
+  /** The kubelet and the node's agents ask from 127.0.0.1. Other addresses stand for machines. */
+  @ParameterizedTest(name = "from {0} addresses")
+  @ValueSource(ints = {1, 150})
+  void kubeletIsAnsweredWhileOthersKeepIdleConnections(int machines) throws Exception {
+    List<Socket> open = new ArrayList<>();
+    try {
+      // Given
+      for (int i = 0; i < 1500; i++) {
+        open.add(connect("127.0.1." + (i % machines + 1)));
+      }
+      // Each of eight agents keeps two connections.
+      for (int i = 0; i < 16; i++) {
+        open.add(connect("127.0.0.1"));
+      }
+
+      // When
+      Socket kubelet = connect("127.0.0.1");
+      open.add(kubelet);
+      kubelet
+          .getOutputStream()
+          .write("GET /healthz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+      // Then
+      assertThat(kubelet.getInputStream())
+          .asString(StandardCharsets.US_ASCII)
+          .startsWith("HTTP/1.1 200");
+    } finally {
+      for (Socket socket : open) {
+        socket.close();
+      }
+    }
+  }
+
+  private Socket connect(String from) throws IOException {
+    return new Socket(
+        InetAddress.ofLiteral("127.0.0.1"), pages.port(), InetAddress.ofLiteral(from), 0);
+  }
+
+  @Test
+  void failingPageIsAnError() throws Exception {
+    pages.json("/broken", Object::new);
+
+    assertThat(code("127.0.0.1", "/broken", null)).isEqualTo(500);
+  }
+
+  @Test
+  void onlyGetIsAllowed() throws Exception {
+    // Given
+    URI uri = URI.create("http://127.0.0.1:" + pages.port() + "/status");
+
+    // When
+    var answer =
+        http.send(
+            HttpRequest.newBuilder(uri).DELETE().build(), HttpResponse.BodyHandlers.ofString());
+
+    // Then
+    assertThat(answer.statusCode()).isEqualTo(405);
+  }
+
   @Test
   void remoteClientNeedsTokenExceptForHealthChecks() throws Exception {
     // Given
@@ -77,8 +139,7 @@ class HttpPagesTest {
         .contains("Basic realm=\"Mainstay\"");
     assertThat(refusal.body())
         .contains(
-            "mainstay-status-token",
-            "ssh -L %1$d:127.0.0.1:%1$d NODE".formatted(pages.address().getPort()));
+            "mainstay-status-token", "ssh -L %1$d:127.0.0.1:%1$d NODE".formatted(pages.port()));
     assertThat(code(remoteHost(), "/status", basic("anyone:t"))).isEqualTo(200);
   }
 
@@ -105,7 +166,7 @@ class HttpPagesTest {
           () -> Map.of("state", "Healthy"),
           () -> "etcd main: Healthy\n",
           () -> "<p>Healthy</p>\n");
-      URI uri = URI.create("http://127.0.0.1:" + reports.address().getPort() + path);
+      URI uri = URI.create("http://127.0.0.1:" + reports.port() + path);
       HttpRequest request = HttpRequest.newBuilder(uri).header("Accept", accept).build();
 
       // When
@@ -121,9 +182,8 @@ class HttpPagesTest {
   }
 
   private static HttpPages pages(StatusToken token) throws IOException {
-    var threads = Executors.newVirtualThreadPerTaskExecutor();
     return new HttpPages(
-        new InetSocketAddress(0), threads, new ObjectMapper(), () -> token, "mainstay-system");
+        new InetSocketAddress(0), new ObjectMapper(), () -> token, "mainstay-system");
   }
 
   private static String basic(String credentials) {
@@ -143,9 +203,7 @@ class HttpPagesTest {
 
   private HttpResponse<String> get(String host, String path, String authorization)
       throws Exception {
-    var request =
-        HttpRequest.newBuilder(
-            URI.create("http://" + host + ":" + pages.address().getPort() + path));
+    var request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + pages.port() + path));
     if (authorization != null) {
       request.header("Authorization", authorization);
     }

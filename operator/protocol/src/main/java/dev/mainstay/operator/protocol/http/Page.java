@@ -36,6 +36,8 @@ public record Page(int code, String type, String headers, String body) {
       case 401 -> "Unauthorized";
       case 403 -> "Forbidden";
       case 404 -> "Not Found";
+      case 405 -> "Method Not Allowed";
+      case 500 -> "Internal Server Error";
       default -> "Service Unavailable";
     };
   }

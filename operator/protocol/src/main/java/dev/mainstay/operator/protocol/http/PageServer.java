@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
  * A small HTTP server for a port that everybody on the network may connect to.
  *
  * <p>The server of the JDK has no limit for each client. A single client could take all
- * connections, and the operator would consider the node silent. It also needs more memory for each
- * connection than the agent has.
+ * connections, and the operator would consider a node silent, or the kubelet restart a replica. It
+ * also needs more memory for each connection than the agent has.
  */
 public final class PageServer implements AutoCloseable {
   private static final int BACKLOG = 1024;
@@ -49,6 +49,7 @@ public final class PageServer implements AutoCloseable {
   private final ServerSocket server;
   private final Pages pages;
   private final LongSupplier millis;
+  private final int reserve;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
   /** One client. The server closes the connection when {@code end} has come. */
@@ -75,6 +76,13 @@ public final class PageServer implements AutoCloseable {
 
   /** Binds the port at once, and throws IOException if it is taken. */
   public PageServer(InetSocketAddress at, Pages pages, LongSupplier millis) throws IOException {
+    this(at, pages, millis, PortLimits.FOR_EACH_SOURCE);
+  }
+
+  /** {@code reserve}: connections that 127.0.0.1 may have, however many the others have. */
+  public PageServer(InetSocketAddress at, Pages pages, LongSupplier millis, int reserve)
+      throws IOException {
+    this.reserve = reserve;
     this.pages = pages;
     this.millis = millis;
     // One socket for both families. If the kernel has no IPv6, the JDK opens one for IPv4.
@@ -159,12 +167,14 @@ public final class PageServer implements AutoCloseable {
 
   /**
    * The kubelet always gets its answer, whatever others do. It asks from 127.0.0.1, and would
-   * restart the agent without one.
+   * restart the container without one.
    */
-  private static boolean mayAsk(InetAddress source, List<Connection> served) {
+  private boolean mayAsk(InetAddress source, List<Connection> served) {
     long own = served.stream().filter(c -> source.equals(c.socket.getInetAddress())).count();
     return served.size() < CROWDED
-        || (own < PortLimits.FOR_EACH_SOURCE && (served.size() < SERVED || source.equals(KUBELET)));
+        || (source.equals(KUBELET)
+            ? own < reserve
+            : own < PortLimits.FOR_EACH_SOURCE && served.size() < SERVED);
   }
 
   private void serveUntilClosed(Connection connection) {
