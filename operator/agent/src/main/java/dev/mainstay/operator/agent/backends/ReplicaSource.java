@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,6 +31,10 @@ public final class ReplicaSource<T> {
   private final String path;
   private final Function<String, Optional<T>> parser;
   private final T none;
+
+  /** Whether an answer of other nodes can be true. */
+  private final BiPredicate<T, List<Backend>> credible;
+
   private T known;
   private long knownSince;
   private long othersAsked = -OTHERS_MILLIS;
@@ -38,13 +43,33 @@ public final class ReplicaSource<T> {
   public static ReplicaSource<ExcludedNodes> excluded(
       Machine machine, int port, Supplier<List<Backend>> backends) {
     return new ReplicaSource<>(
-        machine, port, backends, ExcludedNodes.PATH, ExcludedNodes::parse, ExcludedNodes.NONE);
+        machine,
+        port,
+        backends,
+        ExcludedNodes.PATH,
+        ExcludedNodes::parse,
+        ExcludedNodes.NONE,
+        (nodes, all) -> !namesMajority(nodes, all));
   }
 
   public static ReplicaSource<LeavingNodes> leaving(
       Machine machine, int port, Supplier<List<Backend>> backends) {
     return new ReplicaSource<>(
-        machine, port, backends, LeavingNodes.PATH, LeavingNodes::parse, LeavingNodes.NONE);
+        machine,
+        port,
+        backends,
+        LeavingNodes.PATH,
+        LeavingNodes::parse,
+        LeavingNodes.NONE,
+        (_, _) -> true);
+  }
+
+  /**
+   * A replica excludes only nodes outside etcd's majority. So such a list comes from somebody who
+   * answers in its place, for example through a Service with the nodes' addresses.
+   */
+  private static boolean namesMajority(ExcludedNodes nodes, List<Backend> all) {
+    return 2 * all.stream().map(Backend::name).filter(nodes.names()::contains).count() > all.size();
   }
 
   private ReplicaSource(
@@ -53,13 +78,15 @@ public final class ReplicaSource<T> {
       Supplier<List<Backend>> backends,
       String path,
       Function<String, Optional<T>> parser,
-      T none) {
+      T none,
+      BiPredicate<T, List<Backend>> credible) {
     this.machine = machine;
     this.port = port;
     this.backends = backends;
     this.path = path;
     this.parser = parser;
     this.none = none;
+    this.credible = credible;
     this.known = none;
   }
 
@@ -87,13 +114,15 @@ public final class ReplicaSource<T> {
     }
     othersAsked = now;
     String self = machine.files().active().node();
+    List<Backend> all = backends.get();
     List<T> answers =
-        backends.get().stream()
+        all.stream()
             .filter(backend -> !backend.name().equals(self))
             .map(Backend::host)
             .distinct()
             .map(host -> machine.node().ask(host, port, path, TIMEOUT))
             .flatMap(answer -> parser.apply(HttpResponses.body(answer)).stream())
+            .filter(answer -> credible.test(answer, all))
             .toList();
     return answers.stream().filter(one -> Collections.frequency(answers, one) >= 2).findFirst();
   }

@@ -54,6 +54,10 @@ class ExclusionWatchTest {
           ,      cp-1,   cp-1,  cp-1 cp-2 cp-3, true
           ,      cp-1,   ,      '',             false
           ,      cp-1,   '',    '',             false
+          ,      cp-2 cp-3,      cp-2 cp-3,      '',             false
+          ,      cp-1 cp-2 cp-3, cp-1 cp-2 cp-3, '',             false
+          ,      cp-3 other,     cp-3 other,     cp-3,           false
+          cp-2 cp-3, ,           ,               cp-2 cp-3,      false
           """)
   void ownReplicaDecidesOrTwoOthers(
       String own, String second, String third, String disabled, boolean givesUp) {
@@ -150,7 +154,8 @@ class ExclusionWatchTest {
   private void replicasSay(String... excluded) {
     for (int i = 0; i < excluded.length; i++) {
       if (excluded[i] != null) {
-        var nodes = new ExcludedNodes(excluded[i].isEmpty() ? Set.of() : Set.of(excluded[i]));
+        var nodes =
+            new ExcludedNodes(excluded[i].isEmpty() ? Set.of() : Set.of(excluded[i].split(" ")));
         node.answers.put(REPLICAS.get(i) + ":9430/excluded", OK + nodes.page());
       }
     }
