@@ -25,6 +25,7 @@ spec:
   loadBalancer:
     algorithm: LeastConnections # or RoundRobin, PreferLocal
     maxConnections: 8000        # of each of the two HAProxy processes of a node
+    closeRedirectPort: false    # true drops direct connections to port 9440
     timeouts:
       connectMillis: 500
       idleSeconds: 3600

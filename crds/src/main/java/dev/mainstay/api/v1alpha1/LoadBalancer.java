@@ -1,14 +1,17 @@
 package dev.mainstay.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How HAProxy distributes connections. The constructor replaces 0 by the default; the schema never
  * accepts a 0.
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record LoadBalancer(
     @Default("LeastConnections")
         @JsonPropertyDescription(
@@ -25,7 +28,14 @@ public record LoadBalancer(
                 + " maximum and logs that.")
         int maxConnections,
     @Default("{\"connectMillis\": 500}") @JsonPropertyDescription("Timeouts of a connection.")
-        Timeouts timeouts) {
+        Timeouts timeouts,
+    // No default: an API server with the CRD of an older release refuses an apply with this field.
+    @JsonPropertyDescription(
+            "Whether the nodes drop new connections from other machines and from pods to the port"
+                + " to which they redirect spec.port: 9440 for the first endpoint. Otherwise that"
+                + " port also leads to the API, past firewall rules for spec.port. No effect"
+                + " unless spec.port is the API servers' port. Defaults to false.")
+        @Nullable Boolean closeRedirectPort) {
   static final LoadBalancer DEFAULT =
       new LoadBalancer(Algorithm.LeastConnections, 8000, Timeouts.DEFAULT);
 
@@ -33,6 +43,16 @@ public record LoadBalancer(
     algorithm = algorithm == null ? Algorithm.LeastConnections : algorithm;
     maxConnections = maxConnections == 0 ? 8000 : maxConnections;
     timeouts = timeouts == null ? Timeouts.DEFAULT : timeouts;
+  }
+
+  /** Settings without {@code closeRedirectPort}. */
+  public LoadBalancer(Algorithm algorithm, int maxConnections, Timeouts timeouts) {
+    this(algorithm, maxConnections, timeouts, null);
+  }
+
+  /** With the default. The field itself stays absent, so that an older CRD accepts the object. */
+  public boolean closesRedirectPort() {
+    return closeRedirectPort != null && closeRedirectPort;
   }
 
   /** How HAProxy chooses the API server for a new connection. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Failovers;
+import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.Pods;
 import dev.mainstay.e2e.lab.HostileClients;
 import dev.mainstay.e2e.lab.LabNode;
@@ -14,12 +15,18 @@ import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.support.RealTime;
 import dev.mainstay.e2e.support.Scene;
+import dev.mainstay.e2e.support.SharedCluster;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,9 +40,9 @@ class HostileClientsE2E {
    */
   private static final Duration ATTACK = Duration.ofSeconds(30);
 
-  /** Port 9440 leads to the API servers. With the short pause, two cores cannot run all three. */
+  /** Port 6443 leads to the API servers. With the short pause, two cores cannot run all three. */
   @ParameterizedTest
-  @CsvSource({"9443, PT0.5S", "9444, PT0.5S", "9430, PT0.5S", "9440, PT2S"})
+  @CsvSource({"9443, PT0.5S", "9444, PT0.5S", "9430, PT0.5S", "6443, PT2S"})
   void otherClientsAreNotAffected(int port, Duration pause) {
     List<String> effects = new ArrayList<>();
 
@@ -47,6 +54,48 @@ class HostileClientsE2E {
     assertThat(seen.failed()).as(seen.summary()).isZero();
   }
 
+  @Test
+  void closedRedirectPortIsNoSecondWayToTheApi() {
+    try (Scene scene = Scene.lightlyProbed(OutageProbe.Builder::patient)) {
+      // Given
+      List<String> addresses = new ArrayList<>(List.of(scene.mainstay().virtualIp()));
+      scene.cluster().controlPlaneNodes().forEach(node -> addresses.add(node.address()));
+      assertThat(addresses).allMatch(HostileClientsE2E::acceptsOnRedirectPort);
+
+      try {
+        // When
+        scene.mainstay().change("{\"loadBalancer\":{\"closeRedirectPort\":true}}");
+
+        // Then
+        await(
+            "port 9440 is closed",
+            () -> addresses.stream().noneMatch(HostileClientsE2E::acceptsOnRedirectPort));
+        scene.awaitServed("with a closed redirect port");
+      } finally {
+        scene.mainstay().change("{\"loadBalancer\":{\"closeRedirectPort\":null}}");
+      }
+      await(
+          "port 9440 is open",
+          () -> addresses.stream().allMatch(HostileClientsE2E::acceptsOnRedirectPort));
+      OutageReport seen = scene.whole("the redirect port was closed and opened");
+      assertThat(seen.failed()).as(seen.summary()).isZero();
+      scene.assertAddressStayed();
+    }
+  }
+
+  private static void await(String what, BooleanSupplier reached) {
+    Waiting.until(what, SharedCluster.LONG, Duration.ofSeconds(1), reached);
+  }
+
+  private static boolean acceptsOnRedirectPort(String address) {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address, 9440), 2000);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** Returns what the clients of the virtual IP noticed, and adds all other effects to the list. */
   private static OutageReport attacked(int port, Duration pause, List<String> effects) {
     try (Scene scene = Scene.lightlyProbed(OutageProbe.Builder::patient)) {
@@ -54,8 +103,11 @@ class HostileClientsE2E {
       String restarts = restarts(scene);
       String interruptions = interruptions(scene);
       long moves = Failovers.total(scene.mainstay().endpoint());
+      // On the node's own address, the API's port would bypass HAProxy.
+      String address =
+          port == Mainstay.PORT ? scene.mainstay().virtualIp() : scene.holder().address();
       try (var _ = RealTime.haproxy(scene.cluster(), scene.holder());
-          var _ = HostileClients.begin(scene.holder().address(), port, 500, pause)) {
+          var _ = HostileClients.begin(address, port, 500, pause)) {
         for (int second = 0; second < ATTACK.toSeconds(); second++) {
           Waiting.sleep(Duration.ofSeconds(1));
           ControlPlaneEndpoint now = scene.mainstay().endpoint();

@@ -52,14 +52,16 @@ public final class Redirect {
     tables.forEach(
         (family, table) -> {
           List<Vip> vips = all.stream().filter(vip -> vip.address().family() == family).toList();
+          boolean closed = snapshot.active().ports().closed().contains(family);
+          boolean redirects = !stranger && snapshot.balanced();
           // Before the first configuration, open connections may still need both tables.
-          if (vips.isEmpty() && !all.isEmpty()) {
+          if (vips.isEmpty() && !all.isEmpty() && !closed) {
             table.removeIfThere();
+          } else if (port.isPresent() && (redirects || closed || table.isClosed())) {
+            table.fill(redirects ? vips : List.of(), port.getAsInt(), closed, snapshot.millis());
           } else if (port.isEmpty() || stranger) {
             table.forgetProblem();
             table.flush();
-          } else if (snapshot.balanced()) {
-            table.fill(vips, port.getAsInt(), snapshot.millis());
           } else {
             table.flush();
           }

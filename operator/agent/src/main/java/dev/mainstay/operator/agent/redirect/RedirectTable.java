@@ -71,8 +71,9 @@ public record RedirectTable(PortSlot slot, Family family) {
    * Makes the table, or replaces its rules. The sets stay, because open connections need them.
    *
    * @param findsSockets whether the kernel has the module nft_socket
+   * @param closed whether only the redirect and this node may open a connection to HAProxy's port
    */
-  public String create(int clientPort, boolean findsSockets) {
+  public String create(int clientPort, boolean findsSockets, boolean closed) {
     var file = new ConfigWriter();
     file.line(word("define client_port ="), port(clientPort));
     file.line(word("define haproxy_port ="), port(slot.redirectTarget()));
@@ -86,6 +87,12 @@ public record RedirectTable(PortSlot slot, Family family) {
           file.block(
               () -> {
                 file.line(word("type filter hook input priority 1000; policy accept;"));
+                if (closed) {
+                  // A redirected SYN still has the clients' port here. Open connections stay.
+                  file.line(
+                      word("iif != lo tcp dport $haproxy_port"),
+                      word("tcp flags & (syn | ack) == syn drop"));
+                }
                 file.line(
                     word("tcp dport { $client_port, $haproxy_port }"),
                     word("tcp flags & (syn | ack) == syn goto opening"));
@@ -220,7 +227,7 @@ public record RedirectTable(PortSlot slot, Family family) {
               word(" };"));
       file.line(word("add element"), table(), entry);
     }
-    return (flush() + "; " + file.text().replace('\n', ' ')).strip();
+    return vips.isEmpty() ? flush() : (flush() + "; " + file.text().replace('\n', ' ')).strip();
   }
 
   /** Removes all entries. The API server of this node then answers new connections. */

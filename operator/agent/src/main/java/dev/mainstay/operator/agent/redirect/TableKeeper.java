@@ -27,6 +27,9 @@ final class TableKeeper {
   /** The port for which this process has written the rules; 0 for none. */
   private int rulesPort;
 
+  /** Whether those rules drop direct connections to the load balancers' port. */
+  private boolean rulesClosed;
+
   /** The table's stamp after this process has written the rules. */
   private String written = "";
 
@@ -51,15 +54,27 @@ final class TableKeeper {
     problem = "";
   }
 
-  /** Redirects the port of these virtual IPs, and of no others. */
-  void fill(List<Vip> vips, int port, long millis) {
+  boolean isClosed() {
+    return rulesPort > 0 && rulesClosed;
+  }
+
+  /**
+   * Redirects the port of these virtual IPs, and of no others.
+   *
+   * @param closed whether to drop direct connections to the load balancers' port
+   */
+  void fill(List<Vip> vips, int port, boolean closed, long millis) {
     absent = false;
     String wanted = table.fill(vips, port);
-    String error = isWritten(wanted, millis) ? "" : write(wanted, port);
+    String error =
+        closed == rulesClosed && isWritten(wanted, millis) ? "" : write(wanted, port, closed);
     entries = error.isEmpty() ? wanted : "";
     if (!error.isEmpty()) {
       searched = millis - SEARCH_MILLIS;
       report(port, (table.family() == Family.IPV4 ? "nft: " : "nft, for IPv6: ") + reason(error));
+    } else if (vips.isEmpty()) {
+      searched = millis - SEARCH_MILLIS;
+      forgetProblem();
     } else if (millis - searched >= SEARCH_MILLIS) {
       searched = millis;
       report(port, rival(vips, port));
@@ -94,31 +109,38 @@ final class TableKeeper {
   }
 
   /** Returns the error of nft, or empty text. */
-  private String write(String wanted, int port) {
-    if (port == rulesPort && written.equals(stamp()) && node.nft(wanted).isEmpty()) {
+  private String write(String wanted, int port, boolean closed) {
+    if (port == rulesPort
+        && closed == rulesClosed
+        && written.equals(stamp())
+        && node.nft(wanted).isEmpty()) {
       return "";
     }
-    boolean findsSockets = create(port, true).ok();
+    boolean findsSockets = create(port, true, closed).ok();
     if (!findsSockets) {
-      Node.Output created = create(port, false);
+      Node.Output created = create(port, false, closed);
       if (!created.ok()) {
         return created.text();
       }
       log.accept("the kernel lacks the module nft_socket: the redirect needs a running agent");
     }
     rulesPort = port;
+    rulesClosed = closed;
     written = stamp();
     String error = node.nft(wanted);
     if (error.isEmpty()) {
       log.accept(
-          "port %d of the virtual IPs is redirected to the load balancers (nftables table %s)"
-              .formatted(port, table.name()));
+          wanted.equals(table.flush())
+              ? "direct connections to the load balancers are %s (nftables table %s)"
+                  .formatted(closed ? "dropped" : "allowed", table.name())
+              : "port %d of the virtual IPs is redirected to the load balancers (nftables table %s)"
+                  .formatted(port, table.name()));
     }
     return error;
   }
 
-  private Node.Output create(int port, boolean findsSockets) {
-    return node.run(List.of("nft", "-f", "-"), table.create(port, findsSockets));
+  private Node.Output create(int port, boolean findsSockets, boolean closed) {
+    return node.run(List.of("nft", "-f", "-"), table.create(port, findsSockets, closed));
   }
 
   private static String reason(String error) {

@@ -10,12 +10,14 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Configurations as the operator writes them. In each network, cp-1 is .11 and its peer is .12. */
@@ -31,6 +33,7 @@ public final class ConfigBuilder {
   private int generation = 7;
   private int takeoverMillis = 600;
   private OptionalInt redirected = OptionalInt.empty();
+  private Set<Family> closed = Set.of();
   private OptionalInt awaited = OptionalInt.empty();
 
   /** {@code address}: ends with three digits. */
@@ -83,6 +86,11 @@ public final class ConfigBuilder {
     return this;
   }
 
+  public ConfigBuilder closing(Family... families) {
+    closed = Set.of(families);
+    return this;
+  }
+
   public ConfigBuilder awaiting(int port) {
     awaited = OptionalInt.of(port);
     return this;
@@ -100,7 +108,8 @@ public final class ConfigBuilder {
 
   public String text() {
     var head =
-        new Head("main", node, generation, takeoverMillis, new Ports(6443, 6443, redirected), 0);
+        new Head(
+            "main", node, generation, takeoverMillis, new Ports(6443, 6443, redirected, closed), 0);
     return new NodeConfig(
             head, awaited, vips, takes, List.of(), keeps, List.of(9441), vrrp, false, Map.of())
         .text();

@@ -25,15 +25,17 @@ class RedirectTableTest {
     Golden golden = Golden.of("nftables", "slot-1");
 
     // Then
-    golden.expect("redirect.nft", table.create(6443, true));
+    golden.expect("redirect.nft", table.create(6443, true, false));
     golden.expect(
-        "redirect-ipv6.nft", new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, true));
+        "redirect-ipv6.nft",
+        new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, true, false));
     golden.expect(
         "vrrp.nft", new VrrpCounters(new PortSlot(1), Family.IPV4, List.of(VRRP)).create());
-    golden.expect("redirect-without-socket.nft", table.create(6443, false));
+    golden.expect("redirect-closed.nft", table.create(6443, true, true));
+    golden.expect("redirect-without-socket.nft", table.create(6443, false, false));
     golden.expect(
         "redirect-ipv6-without-socket.nft",
-        new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, false));
+        new RedirectTable(new PortSlot(1), Family.IPV6).create(6443, false, false));
     List<Vrrp> ipv6 = List.of(vrrp("2001:db8::100", "eth0", 254));
     golden.expect("vrrp-ipv6.nft", new VrrpCounters(new PortSlot(1), Family.IPV6, ipv6).create());
     golden.expectNoOtherFiles();

@@ -9,6 +9,7 @@ import dev.mainstay.operator.agent.node.ConfigBuilder;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.SnapshotBuilder;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,6 +136,41 @@ class RedirectTest {
 
     // Then
     assertThat(node.done.getFirst().contains("add element")).isEqualTo(redirects);
+  }
+
+  @ParameterizedTest(name = "load balancer works: {0}, another kube-vip runs: {1}")
+  @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
+  void portIsClosedOnceAndOpenedAgainInEveryState(
+      boolean works, boolean stranger, boolean redirects) {
+    // Given
+    ConfigBuilder config = keepalived().redirecting().awaiting(2112);
+
+    // When
+    for (Family[] closed : new Family[][] {{Family.IPV4}, {}}) {
+      for (int round = 0; round < 3; round++) {
+        redirect.next(observe(config.closing(closed), works, stranger));
+        node.sleep(1000);
+      }
+    }
+
+    // Then
+    assertThat(node.loaded).map(rules -> rules.contains("syn drop")).containsExactly(true, false);
+    assertThat(transactions()).hasSize(2).allMatch(line -> line.contains("add") == redirects);
+  }
+
+  /** HAProxy listens on IPv4 in any case. */
+  @Test
+  void familyWithoutVirtualIpIsClosedUntilThatIsTurnedOff() {
+    // Given
+    ConfigBuilder config = keepalived(vrrp("2001:db8::100", "eth0", 254)).redirecting();
+
+    // When, then
+    redirect.next(observe(config.closing(Family.IPV4, Family.IPV6), true, false));
+    assertThat(node.loaded).hasSize(2).allMatch(rules -> rules.contains("syn drop"));
+
+    // When, then
+    redirect.next(observe(config.closing(), true, false));
+    assertThat(node.done).contains("nft delete table ip mainstay_0");
   }
 
   @Test

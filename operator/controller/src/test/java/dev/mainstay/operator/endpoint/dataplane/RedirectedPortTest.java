@@ -52,6 +52,40 @@ class RedirectedPortTest extends ImageTestBase {
             "client 192.0.2.100 ");
   }
 
+  @Test
+  void closedPortTakesNewConnectionsOnlyFromTheRedirectAndTheNode() throws IOException {
+    assertThat(
+            run(
+                """
+                healthy
+                agent
+                close="echo '# mainstay close-ipv4' >>/run/mainstay/keepalived.conf &&
+                  until ip netns exec node nft list ruleset | grep -q drop; do sleep 0.1; done"
+                ask client 192.0.2.11 9440 / "$close"
+                ask client 192.0.2.11 9440 >/tmp/1 & first=$!
+                ask client 192.0.2.100 9440 >/tmp/2 & second=$!
+                ask pod 192.0.2.100 9440
+                wait $first $second; cat /tmp/1 /tmp/2
+                ask client 192.0.2.100
+                ask pod 192.0.2.100
+                ask node 127.0.0.1 9440
+                ask node 192.0.2.11 9440
+                sed -i /close-ipv4/d /run/mainstay/keepalived.conf
+                await 'ip netns exec node nft list ruleset | grep -c drop' 0
+                ask client 192.0.2.11 9440
+                """))
+        .containsExactly(
+            "client 192.0.2.11 balancer", // an open connection stays
+            "pod 192.0.2.100 ",
+            "client 192.0.2.11 ",
+            "client 192.0.2.100 ",
+            "client 192.0.2.100 balancer",
+            "pod 192.0.2.100 balancer",
+            "node 127.0.0.1 balancer",
+            "node 192.0.2.11 balancer",
+            "client 192.0.2.11 balancer");
+  }
+
   /** kube-proxy translates a Service to the virtual IP, and somebody else wants the port. */
   @Test
   void redirectWorksBesideOtherNatRulesAndDirectClients() throws IOException {

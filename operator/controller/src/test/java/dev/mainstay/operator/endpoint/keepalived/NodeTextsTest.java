@@ -114,6 +114,21 @@ class NodeTextsTest {
     assertThat(texts.get("cp-1").contains("# mainstay redirect port=6443\n")).isEqualTo(redirected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"6443, true, true", "6443, false, false", "6443, null, false", "7443, true, false"})
+  void redirectPortIsClosedOnRequest(int port, String field, boolean closed) {
+    // Given
+    String spec = "port: %d, loadBalancer: {closeRedirectPort: %s}".formatted(port, field);
+
+    // When
+    Map<String, String> texts =
+        NodeTexts.of(plan(spec, List.of(node("1", false))), 1, Map.of(), true);
+
+    // Then
+    assertThat(texts.get("cp-1").contains("# mainstay close-ipv4\n")).isEqualTo(closed);
+    assertThat(texts.get("cp-1")).doesNotContain("close-ipv6");
+  }
+
   private static int interval(String file) {
     return NodeConfig.read(file).vrrp().getFirst().intervalMillis();
   }

@@ -1,12 +1,14 @@
 package dev.mainstay.operator.protocol.config;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -76,8 +78,18 @@ public record NodeConfig(
    * @param client that clients use; 0 in the configuration of an older operator
    * @param api of the API servers, which also answer on a virtual IP; 0 likewise
    * @param redirected that leads to the load balancers; empty if they have the clients' port
+   * @param closed the families in which only the redirect and the node itself may reach the load
+   *     balancers' own port
    */
-  public record Ports(int client, int api, OptionalInt redirected) {}
+  public record Ports(int client, int api, OptionalInt redirected, Set<Family> closed) {
+    public Ports {
+      closed = Set.copyOf(closed);
+    }
+
+    public Ports(int client, int api, OptionalInt redirected) {
+      this(client, api, redirected, Set.of());
+    }
+  }
 
   /** {@code network}: whose kube-vip moves the address; empty with keepalived. */
   public record Vip(IpAddress address, String nic, OptionalInt network) {

@@ -9,6 +9,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads a {@link NodeConfig}. */
@@ -100,8 +103,19 @@ final class NodeConfigReader {
         new Ports(
             number(clients.value("port=")),
             number(clients.value("api-port=")),
-            port(told(lines, "redirect"))),
+            port(told(lines, "redirect")),
+            closed(lines)),
         lifetime.word(3).equals("forever") ? Head.FOREVER : number(lifetime.value("seconds=")));
+  }
+
+  private static Set<Family> closed(List<Line> lines) {
+    return Stream.of(Family.values())
+        .filter(
+            family ->
+                all(lines, family == Family.IPV4 ? "close-ipv4" : "close-ipv6")
+                    .findAny()
+                    .isPresent())
+        .collect(Collectors.toSet());
   }
 
   private static Optional<Peers> peers(Line line) {

@@ -15,6 +15,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,12 @@ final class NodeConfigWriter {
     head.ports()
         .redirected()
         .ifPresent(p -> file.line(joined(word("# mainstay redirect port="), port(p))));
+    if (head.ports().closed().contains(Family.IPV4)) {
+      file.line(word("# mainstay close-ipv4"));
+    }
+    if (head.ports().closed().contains(Family.IPV6)) {
+      file.line(word("# mainstay close-ipv6"));
+    }
     file.line(
         joined(word("# mainstay clients port="), port(head.ports().client())),
         joined(word("api-port="), port(head.ports().api())));

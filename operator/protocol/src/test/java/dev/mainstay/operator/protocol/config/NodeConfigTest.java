@@ -10,6 +10,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.testing.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,13 @@ class NodeConfigTest {
 
   private static NodeConfig any(Random random) {
     var ports =
-        new Ports(random.nextInt(1, 65536), random.nextInt(1, 65536), maybe(random, 1, 65536));
+        new Ports(
+            random.nextInt(1, 65536),
+            random.nextInt(1, 65536),
+            maybe(random, 1, 65536),
+            Stream.of(Family.values())
+                .filter(_ -> random.nextBoolean())
+                .collect(Collectors.toSet()));
     int lifetime = List.of(0, 12, Head.FOREVER).get(random.nextInt(3));
     var head =
         new Head(
