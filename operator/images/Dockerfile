@@ -122,7 +122,9 @@ RUN /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.prot
 FROM $BASE AS packages
 COPY ca-certificates.crt /tmp/ca-certificates.crt
 # keepalived can be asked by SNMP, and that brings 49 MB of Perl. It runs without.
+# The base image gets Debian's security fixes only every few weeks, and "install" leaves libc and OpenSSL as they are.
 RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
+ && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt upgrade -y -q --with-new-pkgs --no-install-recommends \
  && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt install -y -q --no-install-recommends \
       haproxy keepalived iproute2 nftables iputils-arping \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/* /tmp/ca-certificates.crt \

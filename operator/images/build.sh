@@ -3,7 +3,7 @@
 #
 #   build.sh [IMAGE]      default mainstay/mainstay:dev
 #
-# PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 installs Debian's packages anew.
+# PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 pulls the base, and installs Debian's packages anew.
 # NO_AOT=1 leaves out the AOT caches, whose training can be too slow under emulation.
 # ALLOW_UNTESTED=1 accepts other minor versions of keepalived and HAProxy.
 set -euo pipefail

@@ -32,9 +32,13 @@ provide_base() {
   if [[ -n $platform && $(platform_of "$base") != "$platform" ]]; then
     if [[ $platform == linux/arm64 ]]; then base=arm64v8/$base; else base=amd64/$base; fi
   fi
-  if ! platform_of "$base" >/dev/null && ! limit 300 docker pull -q ${platform:+--platform "$platform"} "$base" >/dev/null; then
-    echo "The base image $base cannot be pulled. Copy it from another machine with 'docker save' and 'docker load'." >&2
-    return 3
+  if { [[ -n ${NO_CACHE:-} ]] || ! platform_of "$base" >/dev/null; } &&
+    ! limit 300 docker pull -q ${platform:+--platform "$platform"} "$base" >/dev/null; then
+    if ! platform_of "$base" >/dev/null; then
+      echo "The base image $base cannot be pulled. Copy it from another machine with 'docker save' and 'docker load'." >&2
+      return 3
+    fi
+    echo "The base image $base cannot be pulled, so the build upgrades the packages of the one that is here." >&2
   fi
   if platform_is_foreign && ! limit 60 docker run --rm --network none --platform "$platform" "$base" true >&2; then
     echo "This Docker engine cannot run programs for $platform. Build on such a machine, or install an emulator:" \

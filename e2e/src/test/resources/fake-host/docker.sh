@@ -32,7 +32,7 @@ case $* in
       *) echo "$arch" ;;
     esac
     ;;
-  pull*) echo "$arch" >"$HOME/images/${last//\//_}" ;;
+  pull*) [[ -z ${PULL_FAILS:-} ]] && echo "$arch" >"$HOME/images/${last//\//_}" ;;
   rmi*) rm "$HOME/images/${last//\//_}" ;;
   build*)
     rm -rf "$HOME/context"

@@ -89,6 +89,29 @@ class ImageScriptsTest {
 
   @ParameterizedTest
   @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          VARIABLES,               PULLS, WARNS
+          NO_AOT=1,                false, false
+          NO_CACHE=1,              true,  false
+          NO_CACHE=1 PULL_FAILS=1, true,  true
+          """)
+  void baseIsPulledAgainOnlyWithoutCache(String variables, boolean pulls, boolean warns)
+      throws Exception {
+    // When
+    ExecResult result =
+        run("images; rm ~/calls; " + variables + "; bash operator/images/build.sh; cat ~/calls");
+
+    // Then
+    String calls = result.orThrow(variables);
+    assertThat(calls).contains("-t mainstay/mainstay");
+    assertThat(calls.contains("pull -q debian:trixie-slim")).as(calls).isEqualTo(pulls);
+    assertThat(result.stderr().contains("cannot be pulled")).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
       delimiter = '|',
       textBlock =
           """
