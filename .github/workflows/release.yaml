@@ -4,10 +4,9 @@ on:
   push:
     tags: ["v*"]
 
+# The build runs Maven's plugins and Debian's scripts, so only the job "publish" may write or sign.
 permissions:
-  contents: write
-  packages: write
-  id-token: write # for the signatures
+  contents: read
 
 jobs:
   build:
@@ -22,14 +21,7 @@ jobs:
     - name: Write dist/
       run: |
         # The name of an image has no capital letters.
-        echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_ENV"
         make release VERSION="${GITHUB_REF_NAME#v}" REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
-    - name: Push the image of this architecture
-      run: |
-        version="${GITHUB_REF_NAME#v}"
-        echo "${{ secrets.GITHUB_TOKEN }}" | docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin
-        docker tag "$REGISTRY/mainstay:$version" "$REGISTRY/mainstay:$version-${{ matrix.arch }}"
-        docker push "$REGISTRY/mainstay:$version-${{ matrix.arch }}"
     - uses: actions/upload-artifact@v4
       with:
         name: dist-${{ matrix.arch }}
@@ -38,6 +30,10 @@ jobs:
   publish:
     needs: build
     runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+      packages: write
+      id-token: write # for the signatures
     steps:
     - uses: actions/checkout@v4
     - uses: actions/download-artifact@v4
@@ -46,16 +42,22 @@ jobs:
         path: all
     - uses: sigstore/cosign-installer@v3
     - uses: azure/setup-helm@v4
-    - name: Join both images, push the chart, and sign
+    - name: Push both images and the chart, and sign
       run: |
         mkdir dist
         cp all/dist-arm64/* dist/
         cp all/dist-amd64/* dist/
         (cd dist && rm SHA256SUMS && sha256sum -- * >SHA256SUMS)
+        (cd dist && cosign sign-blob --yes --bundle SHA256SUMS.bundle SHA256SUMS)
         version="${GITHUB_REF_NAME#v}"
         REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
         image="$REGISTRY/mainstay:$version"
         echo "${{ secrets.GITHUB_TOKEN }}" | docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin
+        for arch in amd64 arm64; do
+          docker load -i "dist/mainstay-$version-image-$arch.tar.gz"
+          docker tag "$image" "$image-$arch"
+          docker push "$image-$arch"
+        done
         docker buildx imagetools create -t "$image" "$image-amd64" "$image-arm64"
         cosign sign --yes "$image"
         make push-chart REGISTRY="$REGISTRY"

@@ -74,6 +74,8 @@ In a folder that has only this release, check the files, and unpack the chart an
     mkdir helm && tar -xzf mainstay-$version.tgz -C helm
     tar -xzf mainstay-$version-docs.tar.gz
 
+If the release has \`SHA256SUMS.bundle\`, first check that signature: see "Verify a release" in the repository's docs/install.md.
+
 The nodes need the image \`$image\`. If they cannot pull it, push it to a registry of yours:
 
     docker load -i mainstay-$version-image-ARCH.tar.gz
