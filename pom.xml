@@ -43,9 +43,10 @@
     <crd-generator.version>7.5.2</crd-generator.version>
     <generator-annotations.version>7.7.0</generator-annotations.version>
     <jackson.version>2.22.4</jackson.version>
-    <!-- 1.79.0 is the newest that resolves; protobuf is the line that it is built on. -->
-    <grpc.version>1.79.0</grpc.version>
-    <protobuf.version>3.25.8</protobuf.version>
+    <!-- Netty and protobuf stay on the lines that gRPC is built on. -->
+    <grpc.version>1.86.0</grpc.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>3.25.9</protobuf.version>
     <micrometer.version>1.17.2</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
@@ -138,6 +139,14 @@
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
         <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- gRPC names an older patch release, without the latest fixes. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

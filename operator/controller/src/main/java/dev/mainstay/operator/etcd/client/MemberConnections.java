@@ -6,7 +6,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.time.Duration;
@@ -26,7 +27,8 @@ final class MemberConnections {
   private final TlsFiles files;
   private final ExecutorService threads;
   private final EventLoopGroup loop =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("etcd-client", true));
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
   private final Map<URI, MemberConnection> connections = new ConcurrentHashMap<>();
   private volatile @Nullable ChannelCredentials credentials;
 
