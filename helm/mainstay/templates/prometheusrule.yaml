@@ -280,8 +280,8 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} takes no more connections.
-      description: New clients wait. Raise spec.loadBalancer.maxConnections; the condition Available has the node and the limit.
+      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} has reached its connection limit.
+      description: Only a reserve is left. Raise spec.loadBalancer.maxConnections; the condition Available has the node, the limit, and an address with a large share.
       runbook_url: {{ $docs }}/alerts.md#mainstayconnectionlimitreached
   - alert: MainstayServiceAccountKeysDiffer
     expr: max by (kind, name) (mainstay_condition{type="TokensAccepted",status="False"}) == 1

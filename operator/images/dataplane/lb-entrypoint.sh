@@ -23,16 +23,28 @@ fi
 # The reserve stays: clients that take every connection must not silence the health port.
 connections=$(sed -n 's/^# mainstay connections=\([0-9]*\) reserve=[0-9]*$/\1/p' "$CONFIG")
 reserve=$(sed -n 's/^# mainstay connections=[0-9]* reserve=\([0-9]*\)$/\1/p' "$CONFIG")
+share=$(sed -n 's/^# mainstay share=\([0-9]*\)$/\1/p' "$CONFIG")
+share=${share:-0}
 files=$(ulimit -H -n)
 needed=$((2 * (connections + reserve) + 200))
-if [ "$files" != unlimited ] && [ "$needed" -gt "$files" ]; then
+if [ "$files" != unlimited ] && [ $((needed + 2 * share)) -gt "$files" ]; then
   fits=$(((files - 200) / 2 - reserve))
   if [ "$fits" -lt 1 ]; then
     echo "$files open files are too few for a load balancer: allow $needed in the container runtime" >&2
     exit 1
   fi
-  echo "$connections connections need $needed open files, $files are allowed: taking $fits" >&2
-  export MAINSTAY_MAX_CONNECTIONS="$fits"
-  exec haproxy -db -n $((fits + reserve)) -f "$CONFIG"
+  if [ "$fits" -lt "$connections" ]; then
+    echo "$connections connections need $needed open files, $files are allowed: taking $fits" >&2
+    export MAINSTAY_MAX_CONNECTIONS="$fits"
+    connections=$fits
+  fi
+  echo "the reserve for addresses with few connections needs $((needed + 2 * share)) open files:" \
+    "taking $((fits - connections)) of $share connections" >&2
+  share=$((fits - connections))
 fi
-exec haproxy -db -f "$CONFIG"
+if [ "$share" -gt 0 ]; then
+  # The first connections above the limit are for everybody: they arrive while lb-overflow.lua asks the other one for room.
+  export MAINSTAY_RESERVE_BEGIN=$((connections + (share > 200 ? 100 : share / 2)))
+  export MAINSTAY_RESERVE_END=$((connections + share))
+fi
+exec haproxy -db -n $((connections + reserve + share)) -f "$CONFIG"

@@ -288,6 +288,9 @@ spec:
                   closeRedirectPort:
                     description: "Whether the nodes drop new connections from other machines and from pods to the port to which they redirect spec.port: 9440 for the first endpoint. Otherwise that port also leads to the API, past firewall rules for spec.port. No effect unless spec.port is the API servers' port. Defaults to false."
                     type: boolean
+                  logConnections:
+                    description: Whether HAProxy logs each new connection with the client's address and the API server that gets it. The audit log has only the address of HAProxy's node. Defaults to false.
+                    type: boolean
                   maxConnections:
                     default: 8000
                     description: "Maximum number of client connections for each HAProxy process; two run on each node. If the container's open file limit is too low, the process lowers the maximum and logs that."

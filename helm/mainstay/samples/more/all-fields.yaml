@@ -26,6 +26,7 @@ spec:
     algorithm: LeastConnections # or RoundRobin, PreferLocal
     maxConnections: 8000        # of each of the two HAProxy processes of a node
     closeRedirectPort: false    # true drops direct connections to port 9440
+    logConnections: false       # true logs the client and the API server of each connection
     timeouts:
       connectMillis: 500
       idleSeconds: 3600

@@ -35,7 +35,12 @@ public record LoadBalancer(
                 + " to which they redirect spec.port: 9440 for the first endpoint. Otherwise that"
                 + " port also leads to the API, past firewall rules for spec.port. No effect"
                 + " unless spec.port is the API servers' port. Defaults to false.")
-        @Nullable Boolean closeRedirectPort) {
+        @Nullable Boolean closeRedirectPort,
+    @JsonPropertyDescription(
+            "Whether HAProxy logs each new connection with the client's address and the API server"
+                + " that gets it. The audit log has only the address of HAProxy's node. Defaults"
+                + " to false.")
+        @Nullable Boolean logConnections) {
   static final LoadBalancer DEFAULT =
       new LoadBalancer(Algorithm.LeastConnections, 8000, Timeouts.DEFAULT);
 
@@ -45,14 +50,19 @@ public record LoadBalancer(
     timeouts = timeouts == null ? Timeouts.DEFAULT : timeouts;
   }
 
-  /** Settings without {@code closeRedirectPort}. */
+  /** Settings without the fields that are off by default. */
   public LoadBalancer(Algorithm algorithm, int maxConnections, Timeouts timeouts) {
-    this(algorithm, maxConnections, timeouts, null);
+    this(algorithm, maxConnections, timeouts, null, null);
   }
 
   /** With the default. The field itself stays absent, so that an older CRD accepts the object. */
   public boolean closesRedirectPort() {
     return closeRedirectPort != null && closeRedirectPort;
+  }
+
+  /** The same for {@code logConnections}. */
+  public boolean logsConnections() {
+    return logConnections != null && logConnections;
   }
 
   /** How HAProxy chooses the API server for a new connection. */

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every HAProxy is full, and so is its backlog. To the other nodes, that looks like a firewall. */
+/**
+ * One machine leaks watches. Then every HAProxy is full, and so is its backlog. To the other nodes,
+ * that looks like a firewall.
+ */
 @RequiresDocker
 @Tag("whole")
 class FullNodesE2E {
@@ -54,6 +57,7 @@ class FullNodesE2E {
     Waiting.until("the limit is rolled out", Duration.ofMinutes(8), PAUSE, mainstay::rolledOut);
     LabNode holder = mainstay.holder();
     String token = HeldWatches.token(cluster);
+    assertLeakHarmsNobodyElse(mainstay, token);
     List<HeldWatches> watches = new ArrayList<>();
     List<HostileClients> waiting = new ArrayList<>();
     try {
@@ -61,8 +65,9 @@ class FullNodesE2E {
       for (List<LabNode> filled : List.of(List.of(holder), cluster.others(holder))) {
         // When
         for (LabNode node : filled) {
-          watches.add(new HeldWatches(node.address(), haproxyPort, token, 2 * LIMIT));
-          waiting.add(HostileClients.begin(node.address(), haproxyPort, 2 * LIMIT, PAUSE));
+          spreadSources(cluster, node, haproxyPort);
+          watches.add(new HeldWatches(node.address(), haproxyPort, token, 4 * LIMIT - 20));
+          waiting.add(HostileClients.begin(node.address(), haproxyPort, 4 * LIMIT, PAUSE));
         }
 
         // Then
@@ -100,5 +105,42 @@ class FullNodesE2E {
                     && Conditions.status(e, "FaultTolerant").equals("True"));
     assertThat(mainstay.replicas().page(holder, "/")).doesNotContain(FULL);
     assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(holder.name());
+  }
+
+  private static void assertLeakHarmsNobodyElse(Mainstay mainstay, String token)
+      throws InterruptedException {
+    KubeadmCluster cluster = mainstay.cluster();
+    LabNode other = cluster.others(mainstay.holder()).getFirst();
+    String url = "https://%s:%d/livez".formatted(mainstay.virtualIp(), Mainstay.PORT);
+    try (var leak = new HeldWatches(mainstay.virtualIp(), Mainstay.PORT, token, 6 * LIMIT)) {
+      assertThat(leak.opened()).isBetween(2 * LIMIT - 20, 3 * LIMIT);
+      for (int i = 0; i < 10; i++) {
+        cluster.exec(other, "curl", "-fsk", "-m", "5", url).orThrow("a request beside the leak");
+      }
+      var _ =
+          mainstay.awaitEndpoint(
+              "the status names the leaking address",
+              LONG,
+              e ->
+                  Conditions.find(e, "Available")
+                      .filter(c -> c.message().contains(cluster.subnet().address(1) + " has about"))
+                      .isPresent());
+      assertThat(leak.lost()).isZero();
+    }
+  }
+
+  /**
+   * Lets this machine's connections come from many addresses, so that they take the reserve too.
+   */
+  private static void spreadSources(KubeadmCluster cluster, LabNode node, int port) {
+    String table =
+        """
+        table ip sources { chain input {
+          type nat hook input priority 90
+          ip saddr %s tcp dport %d snat to numgen inc mod 200 offset 0xc6336401
+        }; }
+        """
+            .formatted(cluster.subnet().address(1), port);
+    cluster.exec(node, "nft", table).orThrow("nft");
   }
 }

@@ -1,8 +1,11 @@
 package dev.mainstay.operator.agent.report;
 
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,12 @@ public record ConnectionLoads(@Nullable ConnectionLoad load, long bothAnswered) 
 
   private static final Pattern COUNTS =
       Pattern.compile("\"connections\":(\\d{1,6}),\"limit\":(\\d{1,6})");
+
+  private static final Pattern BUSIEST =
+      Pattern.compile("\"busiest\":\"([0-9a-f.:]{2,45}) (\\d{1,6})\"");
+
+  /** A smaller share does not explain why a node is full. */
+  private static final int NAMED_PERCENT = 20;
 
   /** Shares of a limit. Each state ends lower than it begins, so that it does not come and go. */
   private static final double WARN_FROM = 0.8;
@@ -45,6 +54,29 @@ public record ConnectionLoads(@Nullable ConnectionLoad load, long bothAnswered) 
     }
     double full = before != null && before.full() ? FULL_UNTIL : 1;
     return new ConnectionLoad(
-        limits.getMin(), counts.size() == statuses.size() && connections >= limits.getSum() * full);
+        limits.getMin(),
+        counts.size() == statuses.size() && connections >= limits.getSum() * full,
+        busiest(statuses, connections));
+  }
+
+  private static ConnectionLoad.@Nullable Share busiest(List<String> statuses, int connections) {
+    Map<IpAddress, Integer> counts = new TreeMap<>();
+    for (String status : statuses) {
+      Matcher one = BUSIEST.matcher(status);
+      if (one.find()) {
+        IpAddress.parse(one.group(1))
+            .ifPresent(
+                address -> counts.merge(address, Integer.valueOf(one.group(2)), Integer::sum));
+      }
+    }
+    return counts.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(most -> new ConnectionLoad.Share(most.getKey(), percent(most.getValue(), connections)))
+        .filter(share -> share.percent() >= NAMED_PERCENT)
+        .orElse(null);
+  }
+
+  private static int percent(int part, int all) {
+    return 10 * Math.clamp(Math.round(10.0 * part / Math.max(1, all)), 0, 10);
   }
 }

@@ -50,6 +50,26 @@ class ConnectionLoadsTest {
     assertThat(loads.load()).isEqualTo(load(after));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.7 100, 192.0.2.7 80, 192.0.2.7 90",
+    "192.0.2.7 60, 2001:db8::7 100, 2001:db8::7 50",
+    "192.0.2.7 20, ' ', ''",
+    "' ', '<script> 100', ''"
+  })
+  void addressWithALargeShareIsNamed(String first, String second, String named) {
+    // Given
+    String page = "{\"connections\":100,\"limit\":100,\"busiest\":\"%s\"}";
+
+    // When
+    var loads =
+        ConnectionLoads.NONE.next(List.of(page.formatted(first), page.formatted(second)), 0);
+
+    // Then
+    ConnectionLoad.Share share = loads.load().busiest();
+    assertThat(share == null ? "" : share.address() + " " + share.percent()).isEqualTo(named);
+  }
+
   private static ConnectionLoad load(String state) {
     return state.equals("none") ? null : new ConnectionLoad(100, state.equals("full"));
   }

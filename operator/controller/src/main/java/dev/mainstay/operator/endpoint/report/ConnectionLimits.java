@@ -53,7 +53,7 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
   private static String message(String node, ConnectionLoad load, int maxConnections) {
     String state =
         load.full()
-            ? "Each HAProxy on %s has its maximum of %d client connections, so new ones wait."
+            ? "Each HAProxy on %s has its maximum of %d client connections, so only addresses with few connections get more, while the reserve lasts."
                 .formatted(node, load.limit())
             : "The client connections on %s are near or above the %d that one HAProxy can carry alone, as it must in a rollout."
                 .formatted(node, load.limit());
@@ -63,6 +63,12 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
                 .formatted(maxConnections)
             : "Raise spec.loadBalancer.maxConnections"
                 + (load.full() ? ", with kubectl --server and a node's own address" : "");
-    return state + " " + remedy + ": docs/requirements.md#sizing.";
+    ConnectionLoad.Share share = load.busiest();
+    String busiest =
+        share == null
+            ? ""
+            : " Address %s has about %d %% of them: look for a client there that leaks connections."
+                .formatted(share.address(), share.percent());
+    return state + busiest + " " + remedy + ": docs/requirements.md#sizing.";
   }
 }

@@ -17,7 +17,7 @@ class FileLimitTest extends ImageTestBase {
       mkdir -p /etc/mainstay/lb
       cp /check/haproxy.cfg /etc/mainstay/lb/
       ulimit -n "$FILES"
-      timeout 10 haproxy -db -f /etc/mainstay/lb/haproxy.cfg
+      timeout 2 haproxy -db -f /etc/mainstay/lb/haproxy.cfg
       echo "without the entrypoint: $?"
       timeout 10 lb-entrypoint.sh &
       bash -c '
@@ -35,10 +35,18 @@ class FileLimitTest extends ImageTestBase {
   @Test
   void connectionLimitFitsTheLimitOfOpenFiles() throws IOException {
     assertThat(start(2000))
-        .contains("Cannot raise FD limit to 17624, limit is 2000", "without the entrypoint: 1")
+        .contains("Cannot raise FD limit to 17632, limit is 2000", "without the entrypoint: 1")
         .contains("8000 connections need 17800 open files, 2000 are allowed: taking 100")
         .contains("haproxy_process_max_connections 900")
         .contains("haproxy_frontend_limit_sessions{proxy=\"api\"} 100");
+  }
+
+  @Test
+  void reserveForSmallClientsShrinksFirst() throws IOException {
+    assertThat(start(18_000))
+        .contains("taking 100 of 1000 connections")
+        .contains("haproxy_frontend_limit_sessions{proxy=\"api\"} 8100")
+        .doesNotContain("8000 connections need");
   }
 
   @Test

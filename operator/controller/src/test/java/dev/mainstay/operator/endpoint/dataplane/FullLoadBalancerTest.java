@@ -13,7 +13,7 @@ class FullLoadBalancerTest extends FakeServersTestBase {
     String output =
         run(
             """
-            export MAINSTAY_MAX_CONNECTIONS=20
+            sed -i 's/8000/20/g; s/share=1000/share=0/' /etc/mainstay/lb/haproxy.cfg
             count() { get $1 /metrics | grep -oP 'frontend_current_sessions.proxy="api". \\K\\d+' || echo -; }
             state() {
               echo $(count 9441) $(count 9442) \\

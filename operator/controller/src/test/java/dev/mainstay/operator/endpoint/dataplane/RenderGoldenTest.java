@@ -35,7 +35,7 @@ class RenderGoldenTest {
           health-check-fastest   | main        | 0    | 3     | 192.0.2.   | port: 8443, healthCheck: {intervalMillis: 250}
           prefer-local           | main        | 0    | 3     | 192.0.2.   | port: 8443, loadBalancer: {algorithm: PreferLocal}
           routed                 | main        | 0    | 3     | 192.0.2.   | provider: KubeVip, kubeVip: {bgp: {asn: 64512, peers: [{address: 192.0.2.1, asn: 64513}]}}
-          load-balancer          | main        | 0    | 3     | 192.0.2.   | port: 8443, loadBalancer: {algorithm: RoundRobin, maxConnections: 100, timeouts: {connectMillis: 2000, idleSeconds: 600, closeSeconds: 30}}
+          load-balancer          | main        | 0    | 3     | 192.0.2.   | port: 8443, loadBalancer: {algorithm: RoundRobin, logConnections: true, maxConnections: 100, timeouts: {connectMillis: 2000, idleSeconds: 600, closeSeconds: 30}}
           """)
   void rendersOneFileForAllLoadBalancers(
       String name, String endpoint, int slot, int nodes, String network, String fields)

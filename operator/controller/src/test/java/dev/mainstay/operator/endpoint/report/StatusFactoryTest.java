@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import static dev.mainstay.operator.endpoint.report.ObservedCluster.condition;
 import static dev.mainstay.operator.endpoint.report.ObservedCluster.truths;
+import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
@@ -52,7 +53,7 @@ class StatusFactoryTest {
   @ParameterizedTest
   @CsvSource({
     "8000, false, True Answering, Raise spec.loadBalancer.maxConnections",
-    "8000, true, False ConnectionLimit, new ones wait",
+    "8000, true, False ConnectionLimit, only addresses with few connections get more",
     "900, false, True Answering, limit of open files"
   })
   void connectionLimitIsNamedBeforeClientsMeetIt(
@@ -67,6 +68,18 @@ class StatusFactoryTest {
         .containsEntry("Available", available);
     assertThat(condition(status, "Ready").status()).isEqualTo(full ? "False" : "True");
     assertThat(condition(status, "FaultTolerant").message()).contains("cp-1", message);
+  }
+
+  @Test
+  void addressThatFillsTheHolderIsNamedWithItsShare() {
+    // Given
+    var load = new ConnectionLoad(300, true, new ConnectionLoad.Share(ip("192.0.2.77"), 90));
+
+    // When
+    ControlPlaneEndpointStatus status = new ObservedCluster(3).holderWith("cp-1", load).status();
+
+    // Then
+    assertThat(condition(status, "Available").message()).contains("192.0.2.77 has about 90 %");
   }
 
   @Test

@@ -26,6 +26,9 @@ public final class PortLimits {
    */
   public static final int FOR_EACH_SOURCE = 10;
 
+  /** The last connections are for 127.0.0.1, where kube-vip asks whether to announce its routes. */
+  private static final int FOR_LOOPBACK = 20;
+
   private PortLimits() {}
 
   /** Writes the lines of a frontend of HAProxy. {@code ipv6}: whether it has such clients too. */
@@ -44,5 +47,9 @@ public final class PortLimits {
             word(" } { sc0_conn_cur gt "),
             whole(FOR_EACH_SOURCE),
             word(" }")));
+    file.line(
+        word("tcp-request connection reject if { fe_conn gt"),
+        whole(CONNECTIONS - FOR_LOOPBACK),
+        word("} !{ src 127.0.0.1 }"));
   }
 }

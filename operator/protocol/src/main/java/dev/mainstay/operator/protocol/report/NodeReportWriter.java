@@ -94,7 +94,13 @@ public final class NodeReportWriter {
               .with("source", failure.source())
               .with("demoted", failure.demoted())
               .with("evidence", failure.evidence());
-      case ConnectionLoad load -> new Json().with("limit", load.limit()).with("full", load.full());
+      case ConnectionLoad load ->
+          new Json()
+              .with("limit", load.limit())
+              .with("full", load.full())
+              .with("busiest", load.busiest());
+      case ConnectionLoad.Share share ->
+          new Json().with("address", share.address()).with("percent", share.percent());
       case NodeReport.Kubelet kubelet -> new Json().with("server", kubelet.server());
       case Map<?, ?> map -> {
         var object = new Json();

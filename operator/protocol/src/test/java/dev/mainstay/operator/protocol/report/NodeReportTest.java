@@ -85,7 +85,13 @@ class NodeReportTest {
   void connectionLoadIsReadBack() {
     var answer =
         new NodeReport.Answer(
-            0, null, ANSWER.report().withConnectionLoad(new ConnectionLoad(100, true)));
+            0,
+            null,
+            ANSWER
+                .report()
+                .withConnectionLoad(
+                    new ConnectionLoad(
+                        100, true, new ConnectionLoad.Share(ip("2001:db8::7"), 90))));
 
     assertThat(reader.read(NodeReportWriter.of(answer))).contains(answer);
   }

@@ -63,6 +63,7 @@ public final class HaproxyRenderer {
   private final Listeners listeners;
   private final Overflow overflow;
   private final LoadBalancer balancing;
+  private final FairShare share;
 
   private HaproxyRenderer(EndpointPlan plan) {
     this.plan = plan;
@@ -72,6 +73,7 @@ public final class HaproxyRenderer {
     this.listeners = Listeners.of(file, plan);
     this.overflow = new Overflow(file, plan, listeners.ipv6());
     this.balancing = plan.spec().loadBalancer();
+    this.share = new FairShare(file, balancing.maxConnections());
   }
 
   /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
@@ -102,6 +104,7 @@ public final class HaproxyRenderer {
         word("# mainstay"),
         joined(word("connections="), whole(balancing.maxConnections())),
         joined(word("reserve="), whole(RESERVED_CONNECTIONS)));
+    share.head();
     file.section(
         () -> {
           file.line(word("log stdout format raw local0 notice"));
@@ -157,7 +160,9 @@ public final class HaproxyRenderer {
         () -> {
           listeners.bind(ClientPort.of(plan).listeningPort(slot), NO_USER_TIMEOUT);
           file.line(word("maxconn"), overflow.quotedLimit());
+          share.clientPort();
           overflow.clientPort();
+          logConnections();
           file.line(word("option clitcpka"));
           file.line(word("clitcpka-idle 24s"));
           file.line(word("clitcpka-intvl 2s"));
@@ -173,6 +178,19 @@ public final class HaproxyRenderer {
           useApiServers();
         },
         word("frontend own"));
+  }
+
+  /** The line is written when the connection begins, so that a crash does not lose it. */
+  private void logConnections() {
+    if (balancing.logsConnections()) {
+      file.line(word("no log"));
+      file.line(word("log stdout format raw local0 info"));
+      file.line(word("no option dontlog-normal"));
+      file.line(word("option logasap"));
+      file.line(
+          word("log-format \"connection time=%[date(0,ms),ms_utime(%Y-%m-%dT%H:%M:%S.%3NZ)]"),
+          word("client=%ci port=%cp server=%s via=%bi\""));
+    }
   }
 
   /** If no API server is ready, clients get the errors of the API servers themselves. */
@@ -250,6 +268,7 @@ public final class HaproxyRenderer {
         word(",\\\"unauthorized\\\":%[var(txn.unauthorized,0),iif(true,false)]"),
         word(",\\\"connections\\\":%[fe_conn(api)],\\\"limit\\\":"),
         overflow.limit(),
+        FairShare.status(),
         word(",\\\"configHash\\\":\\\"%[env(MAINSTAY_CONFIG_HASH)]%[lua.servers_id]\\\"}\\n\""));
   }
 }
