@@ -299,8 +299,8 @@ class ServiceLoopTest {
 
   private void assertBackendsHaveApiPort() {
     assertThat(loop.objects().list(CONFIG_MAPS).toString())
-        .contains("127.0.0.1:" + apiPort)
-        .doesNotContain("127.0.0.1:8443");
+        .contains("server cp-1 127.0.0.1 " + apiPort)
+        .doesNotContain("127.0.0.1 8443");
   }
 
   private void change(String fields) {

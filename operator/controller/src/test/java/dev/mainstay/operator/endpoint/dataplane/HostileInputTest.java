@@ -29,7 +29,7 @@ class HostileInputTest {
   private static Map<String, UnaryOperator<String>> fields() {
     Map<String, UnaryOperator<String>> fields = new TreeMap<>();
     fields.put("lb endpoint", s -> HaproxyRenderer.render(lb(s, "cp-1")));
-    fields.put("lb backend name", s -> HaproxyRenderer.render(lb("main", s)));
+    fields.put("lb backend name", s -> new ServerList(lb("main", s).backends()).text());
     fields.put("lb health check", s -> HaproxyRenderer.render(lb("main", "cp-1", s)));
     fields.put("vrrp endpoint", s -> vrrp(s, "cp-1", "eth0"));
     fields.put("vrrp node", s -> vrrp("main", s, "eth0"));

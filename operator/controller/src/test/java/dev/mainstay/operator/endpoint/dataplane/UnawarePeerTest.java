@@ -3,9 +3,11 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node starts VRRP while the only other one is away, with real agents and keepalived. */
+@Tag("whole")
 class UnawarePeerTest extends ImageTestBase {
   /** cp-1 never learns of cp-2, as if it had no kubelet. There is no API. */
   @Test

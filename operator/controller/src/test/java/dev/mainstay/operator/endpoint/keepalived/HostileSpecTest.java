@@ -16,6 +16,7 @@ import dev.mainstay.operator.endpoint.HostileTexts;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
@@ -132,7 +133,9 @@ class HostileSpecTest {
 
   private static String rendered(ControlPlaneEndpointSpec spec, List<NodeFacts> nodes) {
     var plan = Plans.first(spec, nodes);
-    return HaproxyRenderer.render(plan) + NodeTexts.of(plan, 1, Map.of(), true);
+    return HaproxyRenderer.render(plan)
+        + new ServerList(plan.backends()).text()
+        + NodeTexts.of(plan, 1, Map.of(), true);
   }
 
   /** Paths of all text fields. */
