@@ -2,7 +2,7 @@
 SHELL := bash
 LAB := e2e/lab
 .DEFAULT_GOAL := help
-.PHONY: help images check-push push push-chart bundle release test test-scenarios test-vm test-network-managers test-bond test-arm64 test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-partial-failures bench-throughput bench-scale bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
+.PHONY: help images check-push push push-chart bundle manifest release test test-scenarios test-vm test-network-managers test-bond test-arm64 test-load-balancers e2e-all e2e-status e2e-version chaos fuzz verify demo bench bench-clients bench-maintenance bench-failover bench-partial-failures bench-throughput bench-scale bench-etcd bench-backup bench-services bench-leases bench-idle lab lab-up lab-down clean-lab
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-22s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -22,7 +22,10 @@ push-chart: ## push the chart that make release wrote: make push-chart REGISTRY=
 bundle: images ## write it into a file, for nodes that reach no registry
 	@bash operator/images/bundle.sh
 
-release: ## write image, chart, CRDs and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
+manifest: ## write two files for kubectl, with Helm and no cluster: make manifest IMAGE=registry.example.com/mainstay:1.2.3 VIRTUAL_IP=192.0.2.100 [VALUES=...] [DIRECTORY=dist/manifests]
+	@bash operator/images/manifest.sh "$$IMAGE" "$$VIRTUAL_IP" "$$VALUES" "$$DIRECTORY"
+
+release: ## write image, chart, CRDs, manifests and lists into dist/: make release VERSION=1.2.3 REGISTRY=ghcr.io/example
 	@bash operator/images/release.sh "$(VERSION)" "$(REGISTRY)"
 
 test: ## set this machine up; linters, all tests without a cluster, and the main story in a real cluster (SKIP=verify if make verify has just passed)

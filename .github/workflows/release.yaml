@@ -18,6 +18,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     steps:
     - uses: actions/checkout@v4
+    - uses: azure/setup-helm@v4 # for the plain manifests
     - name: Write dist/
       run: |
         # The name of an image has no capital letters.

@@ -44,6 +44,12 @@ sed -i "s|repository: mainstay/mainstay|repository: $registry/mainstay|; s/tag: 
 sed -i "s|\"mainstay/mainstay\"|\"$registry/mainstay\"|; s/\`\"dev\"\`/\`\"$version\"\`/" "$staged/mainstay/README.md"
 tar -C "$staged" --sort=name --owner=0 --group=0 --numeric-owner -czf "$dist/mainstay-$version.tgz" mainstay
 
+echo "manifests"
+status=0
+bash operator/images/manifest.sh --release "$staged/mainstay" "$dist/mainstay-$version" >/dev/null || status=$?
+# Only these two files need Helm. A machine without it gets the others, and a warning at the end.
+((status == 0 || status == 3)) || exit "$status"
+
 echo "manual"
 tar --sort=name --owner=0 --group=0 --numeric-owner -czf "$dist/mainstay-$version-docs.tar.gz" \
   CHANGELOG.md SECURITY.md docs support
@@ -99,5 +105,15 @@ the repository that your pods use now:
 The chart contains the CRDs. To manage them yourself, apply \`mainstay-$version-crds.yaml\` with
 \`kubectl apply --server-side\` first, and add \`--set crds.enabled=false\`.
 TEXT
+((status != 0)) || cat >>"$dist/INSTALL.md" <<TEXT
+
+**Without Helm**, write these two files, with your virtual IP in place of 172.30.0.100, and follow docs/manifests.md from
+"Apply them". If you have pushed the image, set \`image\` to its new name:
+
+    image=$image
+    sed "s|$image|\$image|g" mainstay-$version-operator.yaml >mainstay-operator.yaml
+    sed 's/VIRTUAL_IP/172.30.0.100/' mainstay-$version-resources.yaml >mainstay-resources.yaml
+TEXT
 (cd "$dist" && sha256sum -- * >"$staged/sums" && mv "$staged/sums" SHA256SUMS)
 ls -lh "$dist"
+((status == 0)) || echo "WARNING: this release lacks the plain manifests, because helm is not on the PATH. Install it, and run this again." >&2

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Checkout;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,29 @@ class ProductionFilesTest {
     // Then
     assertThat(read(page).lines()).containsSubsequence(commands);
     assertThat(read(page)).containsOnlyOnce("kubectl apply");
+  }
+
+  /** kubectl would create a hook like any other object, and replace a generated value. */
+  @Test
+  void chartSuitsPlainManifests() {
+    // Given
+    Map<String, Object> values =
+        Map.of(
+            "backup.enabled", true,
+            "maintenance.enabled", true,
+            "serviceGuard.enabled", true,
+            "deletionGuard.enabled", true);
+
+    // When
+    List<JsonNode> objects = Chart.render(values);
+
+    // Then
+    assertThat(objects)
+        .isEqualTo(Chart.render(values))
+        .noneMatch(object -> object.at("/metadata/annotations").has("helm.sh/hook"));
+    assertThat(Chart.ofKind(objects, "Secret"))
+        .isNotEmpty()
+        .noneMatch(secret -> secret.has("data") || secret.has("stringData"));
   }
 
   @Test

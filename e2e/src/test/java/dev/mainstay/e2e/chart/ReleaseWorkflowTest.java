@@ -22,6 +22,13 @@ class ReleaseWorkflowTest {
         .containsExactly("publish");
   }
 
+  /** Without Helm, a release would lack the plain manifests. */
+  @Test
+  void buildHasHelm() {
+    assertThat(workflow.at("/jobs/build").toString())
+        .containsSubsequence("azure/setup-helm@", "make release");
+  }
+
   @Test
   void manualVerifiesTheFileThatIsSigned() {
     String arguments = "--bundle SHA256SUMS.bundle SHA256SUMS";

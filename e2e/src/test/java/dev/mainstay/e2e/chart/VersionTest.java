@@ -17,6 +17,7 @@ class VersionTest {
     "helm/mainstay/Chart.yaml, 'ersion: \"?'",
     "README.md, TAG=|tag=",
     "docs/production.md, TAG=|tag=|mainstay-",
+    "docs/manifests.md, mainstay:|tag=",
     "docs/upgrade.md, TAG=|tag="
   })
   void fileNamesTheNewestVersion(String file, String prefix) {
