@@ -6,6 +6,7 @@ import static dev.mainstay.operator.runtime.OperatorLoop.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.endpoint.LocalServer;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -34,6 +35,10 @@ class PoolLoopTest {
   private static final String POOLS = "/apis/mainstay.dev/v1alpha1/addresspools";
   private static final String SERVICES = "/api/v1/namespaces/default/services";
   private static final String OPERAND = "mainstay-pool-main";
+  private static final String POOL =
+      """
+      {'apiVersion': 'mainstay.dev/v1alpha1', 'kind': 'AddressPool', 'metadata': {'name': 'main'},
+       'spec': {'addresses': ['192.0.2.200/30'], 'nodeSelector': {'matchLabels': {'lb': 'yes'}}}}""";
 
   private final AtomicBoolean toldOfConfig = new AtomicBoolean();
 
@@ -50,11 +55,7 @@ class PoolLoopTest {
       var user = new User(loop);
       loop.objects().delete(OperatorLoop.ENDPOINTS, "main");
       user.patch(User.NODES, "cp-1", "{'metadata': {'labels': {'lb': 'yes'}}}");
-      user.put(
-          POOLS,
-          """
-          {'apiVersion': 'mainstay.dev/v1alpha1', 'kind': 'AddressPool', 'metadata': {'name': 'main'},
-           'spec': {'addresses': ['192.0.2.200/30'], 'nodeSelector': {'matchLabels': {'lb': 'yes'}}}}""");
+      user.put(POOLS, POOL);
       loop.start(Map.of("MAINSTAY_ADDRESS_POOLS", "class", "MAINSTAY_SELINUX_TYPE", "spc_t"));
       loop.awaitCondition(POOLS, "Ready", "True AsExpected");
       loop.eventually(() -> assertThat(toldOfConfig).isTrue());
@@ -129,15 +130,12 @@ class PoolLoopTest {
       loop.objects().delete(SERVICES, "new");
       user.patch(POOLS, "main", "{'spec': {'failover': null}}");
 
+      assertUndoneDeletionKeepsTheAddress(user);
+
       // When the pool is deleted while it is in use
-      loop.eventually(
-          () ->
-              assertThat(loop.versions(POOLS, "main").getLast().at("/metadata/finalizers"))
-                  .hasSize(1));
-      loop.objects().delete(POOLS, "main");
+      deleteInUse(loop);
 
       // Then
-      loop.awaitCondition(POOLS, "Stalled", "True AddressesInUse");
       assertThat(loop.names(DAEMON_SETS)).contains(OPERAND);
 
       // When its last Service is deleted
@@ -148,6 +146,73 @@ class PoolLoopTest {
       assertThat(loop.names(DAEMON_SETS)).doesNotContain(OPERAND);
       assertThat(loop.names(CONFIG_MAPS)).doesNotContain(OPERAND);
     }
+  }
+
+  private static void deleteInUse(OperatorLoop loop) {
+    loop.eventually(
+        () ->
+            assertThat(loop.versions(POOLS, "main").getLast().at("/metadata/finalizers"))
+                .hasSize(1));
+    loop.objects().delete(POOLS, "main");
+    loop.awaitCondition(POOLS, "Stalled", "True AddressesInUse");
+  }
+
+  /** Follows the message of a pool that is being deleted. */
+  private static void assertUndoneDeletionKeepsTheAddress(User user) {
+    // Given
+    OperatorLoop loop = user.loop();
+    deleteInUse(loop);
+    String patch =
+        loop.versions(POOLS, "main").getLast().findValuesAsText("message").stream()
+            .filter(message -> message.contains("kubectl patch addresspool main"))
+            .map(message -> message.replaceFirst(".* -p '(.*)'$", "$1"))
+            .findFirst()
+            .orElseThrow();
+    var daemonSet = loop.objects().get(DAEMON_SETS, OPERAND).orElseThrow();
+    PoolConfig before = config(loop.versions(CONFIG_MAPS, OPERAND).getLast());
+    int configs = loop.versions(CONFIG_MAPS, OPERAND).size();
+    int services = loop.versions(SERVICES, "main").size();
+
+    // When the finalizer is removed, and the operator runs a round without the resource
+    user.patch(POOLS, "main", patch);
+    assertThat(loop.names(POOLS)).isEmpty();
+    user.put(
+        SERVICES,
+        """
+        {'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': 'late', 'namespace': 'default',
+          'annotations': {'mainstay.dev/pool': 'main'}},
+         'spec': {'type': 'LoadBalancer', 'loadBalancerClass': 'mainstay.dev/vrrp', 'ports': [{'port': 80}]}}""");
+    loop.eventually(
+        () ->
+            assertThat(loop.versions(SERVICES, "late").getLast().toString())
+                .contains("undo the deletion"));
+    user.put(POOLS, POOL);
+
+    // Then the new Service gets an address, and the old one has never lost its own
+    loop.awaitCondition(POOLS, "Ready", "True AsExpected");
+    loop.eventually(
+        () -> assertThat(address(loop.versions(SERVICES, "late").getLast())).isNotEmpty());
+    assertThat(loop.versions(SERVICES, "main").stream().skip(services - 1))
+        .extracting(PoolLoopTest::address)
+        .containsOnly("192.0.2.200");
+    assertThat(loop.versions(CONFIG_MAPS, OPERAND).stream().skip(configs))
+        .extracting(PoolLoopTest::config)
+        .isNotEmpty()
+        .allSatisfy(
+            config -> {
+              assertThat(config.uses()).containsAll(before.uses());
+              assertThat(config.instances()).contains(before.instances().getFirst());
+            });
+    assertThat(loop.objects().get(DAEMON_SETS, OPERAND)).contains(daemonSet);
+    loop.objects().delete(SERVICES, "late");
+  }
+
+  private static String address(JsonNode service) {
+    return service.at("/status/loadBalancer/ingress/0/ip").asText();
+  }
+
+  private static PoolConfig config(JsonNode configMap) {
+    return PoolConfig.read(configMap.at("/data/" + PoolConfig.KEY).asText());
   }
 
   private static void assertOutdatedPodWaitsForAdmission(User user) {

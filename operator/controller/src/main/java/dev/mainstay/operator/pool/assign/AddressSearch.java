@@ -234,7 +234,8 @@ final class AddressSearch {
     Pool pool = capacity.pool();
     String otherwise =
         pool.deleted()
-            ? "%s is being deleted. Use another pool.".formatted(pool.subject())
+            ? "%s is being deleted. Use another pool, or undo the deletion: see docs/services.md."
+                .formatted(pool.subject())
             : "%s cannot assign the address yet. If this persists, see: kubectl describe addresspool %s"
                 .formatted(pool.subject(), pool.name());
     return problem(

@@ -86,7 +86,17 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
                             .formatted(
                                 deleted ? "it is being deleted" : "spec.addresses was reduced",
                                 Problem.some(all))
-                        + " or have them request another pool or address."));
+                        + " or have them request another pool or address."
+                        + (deleted ? wayBack() : "")));
+  }
+
+  /**
+   * Kubernetes cannot cancel a deletion. The ledger outlives the resource, and keeps the leases.
+   */
+  private String wayBack() {
+    return " To keep the pool and its addresses instead, remove its finalizer and then apply its file"
+        + " again: kubectl patch addresspool %s --type merge -p '{\"metadata\":{\"finalizers\":[]}}'"
+            .formatted(state.pool().name());
   }
 
   /** A node that is down holds nothing up, unless another one has to join. */

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.pool.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
@@ -71,6 +72,29 @@ class PoolConditionsTest {
     // Then
     assertThat(status.conditions()).hasSameSizeAs(WELL.keySet());
     assertThat(faults(status)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void onlyADeletedPoolNamesTheWayBack(boolean deleted) {
+    // When
+    if (deleted) {
+      sim.deletePool("lan");
+    } else {
+      sim.pool("lan", "addresses: [192.0.2.201]");
+    }
+    AddressPoolStatus status = sim.settleAndWait().status("lan");
+
+    // Then
+    assertThat(status.conditions())
+        .filteredOn(condition -> condition.type().equals("Stalled"))
+        .singleElement()
+        .extracting(condition -> condition.message(), STRING)
+        .contains("Delete the Services")
+        .endsWith(
+            deleted
+                ? "kubectl patch addresspool lan --type merge -p '{\"metadata\":{\"finalizers\":[]}}'"
+                : "another pool or address.");
   }
 
   @Test
