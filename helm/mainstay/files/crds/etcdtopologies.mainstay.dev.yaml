@@ -219,7 +219,7 @@ spec:
                 - message: spec.external.endpoints must not repeat a url. Remove the second one.
                   rule: "self.endpoints.all(e, self.endpoints.exists_one(f, f.url == e.url))"
               paused:
-                description: "Pauses repairs and Events for this resource, for planned etcd maintenance. Monitoring, backups, status and metrics continue."
+                description: "Pauses repairs and Events for this resource, for planned etcd maintenance. With disruption.guard, drains of control-plane nodes wait until the pause ends. Monitoring, backups, status and metrics continue."
                 type: boolean
               probe:
                 default:

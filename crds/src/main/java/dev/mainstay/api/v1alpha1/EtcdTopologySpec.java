@@ -45,6 +45,7 @@ public record EtcdTopologySpec(
         Actions actions,
     @JsonPropertyDescription(
             "Pauses repairs and Events for this resource, for planned etcd maintenance."
+                + " With disruption.guard, drains of control-plane nodes wait until the pause ends."
                 + " Monitoring, backups, status and metrics continue.")
         boolean paused,
     @JsonPropertyDescription(
