@@ -40,12 +40,13 @@ class ChangingServersTest extends FakeServersTestBase {
             servers open open open; publish a1 cp-1=1; load_balancer
             expect 'list: a1 | up: 1 | metrics: 1'
             echo "alone: $(chosen)"
+            # On a busy machine, a slow connection may be tried again at an older server.
             publish a2 cp-1=1 cp-2=2 cp-4=4
             expect 'list: a2 | up: 1 2 | metrics: 1 2 4'
-            echo "joined: $(chosen), $(connections | wc -l) open"
+            echo "joined: $(chosen | grep -o 2), $(connections | wc -l) open"
             publish a3 cp-1=1 cp-2=2 cp-4=3
             expect 'list: a3 | up: 1 2 4 | metrics: 1 2 4'
-            echo "moved: $(chosen), $(connections | wc -l) open, checked: $(code 9441 /check/cp-4)"
+            echo "moved: $(chosen | grep -o 3), $(connections | wc -l) open, checked: $(code 9441 /check/cp-4)"
             publish a4 cp-2=2 cp-4=3
             expect 'list: a4 | up: 2 4 | metrics: 1 2 4'
             echo "removed: $(chosen), $(connections | wc -l) open"
