@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param cordoned whether the node takes no new pods
  * @param ready whether the condition Ready is True; false if it is Unknown or missing
  * @param networkUnavailable whether the condition of this name is True
+ * @param awaitsPodNetwork whether Ready is False only because the node has no pod network
  */
 public record Node(
     String name,
@@ -28,7 +29,8 @@ public record Node(
     List<IpPrefix> podCidrs,
     boolean cordoned,
     boolean ready,
-    boolean networkUnavailable) {
+    boolean networkUnavailable,
+    boolean awaitsPodNetwork) {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   public Node {
@@ -36,6 +38,24 @@ public record Node(
     internalIps = List.copyOf(internalIps);
     addresses = List.copyOf(addresses);
     podCidrs = List.copyOf(podCidrs);
+  }
+
+  public Node(
+      String name,
+      Map<String, String> labels,
+      List<IpAddress> internalIps,
+      List<String> addresses,
+      List<IpPrefix> podCidrs,
+      boolean cordoned,
+      boolean ready,
+      boolean networkUnavailable) {
+    this(
+        name, labels, internalIps, addresses, podCidrs, cordoned, ready, networkUnavailable, false);
+  }
+
+  /** Whether the kubelet runs pods in the host's network, which all of Mainstay's pods use. */
+  public boolean runsHostPods() {
+    return ready || awaitsPodNetwork;
   }
 
   /** The address on which Mainstay reaches the node: its IPv4 InternalIP, else the IPv6 one. */
@@ -49,14 +69,22 @@ public record Node(
 
   /**
    * The node as a resource with these virtual IPs sees it. Without an IPv6 one, a node that has
-   * only an IPv6 InternalIP has none, so that it is neither backend nor candidate.
+   * only an IPv6 InternalIP has none, so that it is neither backend nor candidate. A node that
+   * lacks only a pod network counts as ready.
    */
   public Node serving(Collection<IpAddress> virtualIps) {
-    return internalIp(Family.IPV4).isPresent()
-            || virtualIps.stream().anyMatch(address -> address.family() == Family.IPV6)
-        ? this
-        : new Node(
-            name, labels, List.of(), addresses, podCidrs, cordoned, ready, networkUnavailable);
+    boolean reachable =
+        internalIp(Family.IPV4).isPresent()
+            || virtualIps.stream().anyMatch(address -> address.family() == Family.IPV6);
+    return new Node(
+        name,
+        labels,
+        reachable ? internalIps : List.of(),
+        addresses,
+        podCidrs,
+        cordoned,
+        runsHostPods(),
+        networkUnavailable);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What Mainstay keeps of a Node. Its kubelet writes labels and addresses, so they have limits. */
@@ -59,11 +60,16 @@ public final class NodeResource extends PartialResource {
             spec == null ? List.of() : IpPrefix.parseAll(orEmpty(spec.podCIDRs)),
             spec != null && spec.unschedulable,
             isTrue(status, "Ready"),
-            isTrue(status, "NetworkUnavailable"));
+            isTrue(status, "NetworkUnavailable"),
+            conditions(status).anyMatch(Condition::awaitsPodNetwork));
   }
 
   private static boolean isTrue(@Nullable Status status, String condition) {
-    return status != null && orEmpty(status.conditions).contains(new Condition(condition, "True"));
+    return conditions(status).anyMatch(c -> c.is(condition, "True"));
+  }
+
+  private static Stream<Condition> conditions(@Nullable Status status) {
+    return status == null ? Stream.of() : orEmpty(status.conditions).stream();
   }
 
   /** Whether labels or addresses were left out. */
@@ -126,5 +132,16 @@ public final class NodeResource extends PartialResource {
   record Address(String type, String address) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
-  record Condition(String type, String status) {}
+  record Condition(String type, String status, @Nullable String message) {
+    boolean is(String wantedType, String wantedStatus) {
+      return wantedType.equals(type) && wantedStatus.equals(status);
+    }
+
+    /** The kubelet has one reason for all causes. With several, its message begins with "[". */
+    boolean awaitsPodNetwork() {
+      return is("Ready", "False")
+          && message != null
+          && message.startsWith("container runtime network not ready");
+    }
+  }
 }

@@ -16,6 +16,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodesTest {
   @Test
@@ -50,6 +52,31 @@ class NodesTest {
                 true,
                 true,
                 true));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          False   | container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady | true
+          False   | [container runtime is down, container runtime network not ready: NetworkReady=false] | false
+          False   | node is shutting down                                                                | false
+          Unknown | container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady | false
+          """)
+  void nodeThatLacksOnlyAPodNetworkServesEndpoints(String status, String message, boolean serves) {
+    // When
+    Node node =
+        parsed(
+            """
+            {"metadata": {"name": "cp-1"},
+             "status": {"conditions": [{"type": "Ready", "status": "%s", "message": "%s"}]}}"""
+                .formatted(status, message));
+
+    // Then
+    assertThat(node.ready()).as("for pools and drains").isFalse();
+    assertThat(node.runsHostPods()).isEqualTo(serves);
+    assertThat(node.serving(List.of(ip("192.0.2.100"))).ready()).isEqualTo(serves);
   }
 
   @Test

@@ -57,6 +57,6 @@ public final class Departures {
     if (fresh.get().matches(labels)) {
       return Answer.SELECTED;
     }
-    return fresh.get().ready() ? Answer.NOT_SELECTED : Answer.NOT_STOPPABLE;
+    return fresh.get().runsHostPods() ? Answer.NOT_SELECTED : Answer.NOT_STOPPABLE;
   }
 }

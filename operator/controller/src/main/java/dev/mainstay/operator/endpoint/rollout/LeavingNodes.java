@@ -47,7 +47,7 @@ public final class LeavingNodes {
     int port = new PortSlot(settings.slot()).statusPort();
     return settings.alsoSeated(
         snapshot.cluster().nodes().stream()
-            .filter(node -> leaving.contains(node.name()) && node.ready())
+            .filter(node -> leaving.contains(node.name()) && node.runsHostPods())
             .filter(node -> ending.time(node.name(), true).compareTo(LIMIT) < 0)
             .filter(node -> !hasEnded(node.internalIp().flatMap(ip -> agents.ask(ip, port))))
             .map(Node::name)

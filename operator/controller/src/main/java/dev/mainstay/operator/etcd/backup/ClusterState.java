@@ -51,7 +51,7 @@ public record ClusterState(
     } else {
       all.get().stream()
           .filter(n -> n.matches(Map.of()))
-          .forEach(n -> nodes.put(n.name(), n.ready()));
+          .forEach(n -> nodes.put(n.name(), n.runsHostPods()));
       all.get().stream().filter(Node::cordoned).forEach(n -> cordoned.add(n.name()));
     }
     List<String> names = nodes.keySet().stream().limit(64).toList(); // the limit of the status

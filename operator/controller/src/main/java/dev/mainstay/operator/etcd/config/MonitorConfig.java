@@ -218,7 +218,10 @@ public record MonitorConfig(
         .map(IpAddress::toString)
         .or(() -> hosts.stream().filter(Hosts::isIpv6).findFirst())
         .or(() -> hosts.stream().findFirst())
-        .map(a -> new NodeFact(node.name(), a, node.ready(), node.zone(), hosts, node.cordoned()));
+        .map(
+            a ->
+                new NodeFact(
+                    node.name(), a, node.runsHostPods(), node.zone(), hosts, node.cordoned()));
   }
 
   private static List<String> hosts(Node node) {
