@@ -4,7 +4,9 @@ import static dev.mainstay.e2e.install.Migration.BACK;
 import static dev.mainstay.e2e.install.Migration.IN;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
@@ -89,9 +91,16 @@ class MigrationE2E {
   void movesInFromBothDaemonsOnTheNodes() {
     // Given
     var _ = new Guide("from-kube-vip.md", cluster).run(0);
-    main.run(first, IN, "Install Mainstay", "Try a free address", "Write the resources");
-    nodes.forEach(node -> main.run(node, IN, "Check the kubelet and the certificate"));
+    main.run(first, IN, "Install Mainstay");
     mainstay = Mainstay.installed(cluster);
+    // Most readers come from the refusal of the sample, which has another port and router ID.
+    cluster.apply(mainstay.endpointSample());
+    var _ = mainstay.awaitEndpoint("the sample is refused", LONG, MigrationE2E::isRefused);
+    Waiting.sleep(Duration.ofSeconds(11)); // resources within 10 s count as applied together
+    main.run(first, IN, "Try a free address");
+    assertThat(mainstay.endpoint()).as("after the trial").matches(MigrationE2E::isRefused);
+    main.run(first, IN, "Write the resources");
+    nodes.forEach(node -> main.run(node, IN, "Check the kubelet and the certificate"));
     LabNode tried = main.awaitHolder(nodes);
     // A standby node may take over for a moment.
     main.underProbe(
@@ -171,6 +180,7 @@ class MigrationE2E {
                   node,
                   "cp -a /root/etc/* /etc/keepalived; sysctl net.ipv4.conf.all.arp_ignore=0"));
     }
+    assertWayBackNeedsAllAddressesOnOneNode(plain);
     delete(plain);
   }
 
@@ -283,6 +293,41 @@ class MigrationE2E {
     LabNode last = main.awaitHolder(nodes);
     cluster.faults().killNode(last);
     var _ = main.awaitHolder(holderLast(last).subList(0, 2));
+  }
+
+  private static boolean isRefused(ControlPlaneEndpoint endpoint) {
+    return endpoint.getStatus() != null
+        && endpoint.getStatus().conditions().stream()
+            .anyMatch(c -> String.valueOf(c.message()).contains("is not Mainstay's manages it"));
+  }
+
+  private static void assertWayBackNeedsAllAddressesOnOneNode(Migration two) {
+    // Given
+    List<String> addresses = two.addresses();
+    mainstay.change(
+        two.name(),
+        """
+        {"failover": {"preempt": true}, "virtualIPs": [
+          {"address": "%s", "preferredNode": "cp-1"}, {"address": "%s", "preferredNode": "cp-2"}]}"""
+            .formatted(addresses.getFirst(), addresses.getLast()));
+    var _ =
+        Waiting.untilSeen(
+            "the addresses have two holders",
+            LONG,
+            Duration.ofSeconds(1),
+            () ->
+                addresses.stream().flatMap(a -> cluster.kernelHolders(a, nodes).stream()).toList(),
+            List.of("cp-1", "cp-2")::equals);
+
+    // When, then
+    assertThatThrownBy(() -> two.run(first, BACK, "Remove the endpoint"))
+        .hasMessageContaining("This node does not hold " + addresses.getLast());
+    assertThat(mainstay.endpoint(two.name()).getMetadata().getAnnotations())
+        .doesNotContainKey("mainstay.dev/keep");
+
+    // When, then
+    two.run(first, BACK, "Gather the addresses");
+    assertThat(two.awaitHolder(nodes)).isEqualTo(first);
   }
 
   private static void moveIn(Migration migration, String title, LabNode bridge, Runnable stop) {

@@ -240,7 +240,9 @@ public final class Gatherer {
             view,
             cluster.kubeVip()::holder,
             FormerOwners.isAwaited(written.values()),
-            numbers.slots().others().isEmpty() && pools.configs().isEmpty()),
+            (numbers.slots().others().isEmpty() && pools.configs().isEmpty())
+                || (served.isEmpty()
+                    && FormerOwners.cameFirst(name, daemonSets.get(Component.VIP), allConfigMaps))),
         found,
         probes.observer().drains().current());
   }

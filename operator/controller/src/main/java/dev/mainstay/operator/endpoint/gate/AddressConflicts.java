@@ -155,7 +155,7 @@ public final class AddressConflicts {
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
                     + " Mainstay's manages it. If it serves your API, "
                     + MIGRATE
-                    + ". If it manages only other addresses: %4$s")
+                    + ". If it has stopped, or manages only other addresses: %4$s")
                 .formatted(
                     snapshot.name(),
                     field(snapshot, address),
