@@ -4,7 +4,7 @@
 {{- $binding := lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "mainstay" }}
 {{- range ($binding | default dict).subjects }}
 {{- if and (eq .kind "ServiceAccount") (eq .name "mainstay") (ne .namespace $.Release.Namespace) }}
-{{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Upgrade that one, or remove it first: helm uninstall mainstay --namespace %s" .namespace .namespace) }}
+{{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Use that one, with helm upgrade --namespace %s. After helm uninstall alone, its CRDs and virtual IPs stay; docs/leave.md removes it completely." .namespace .namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -36,7 +36,7 @@ spec:
   - expression: size(variables.before) == 0 || variables.after.all(s, s in variables.before)
     messageExpression: >-
       'Mainstay is installed in namespace ' + variables.before[0].namespace
-      + ' already, and a cluster can have only one. Upgrade that one, or remove it first.'
+      + ' already, and a cluster can have only one. Upgrade that one, or remove it first: docs/leave.md'
     message: Mainstay is installed in another namespace already, and a cluster can have only one.
 ---
 apiVersion: admissionregistration.k8s.io/v1
