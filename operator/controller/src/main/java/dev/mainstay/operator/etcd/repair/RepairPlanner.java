@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * time. Pure.
  */
 public final class RepairPlanner {
+  /** Begins the message of a repair record, which has no field for its cause. */
+  static final String OFF_CORDONED_NODE = "Move of etcd's leadership from the cordoned node";
+
+  private static final String OFF_SLOW_MEMBER = "Move of etcd's leadership from the slow member";
   private static final Duration BETWEEN_MOVES = Duration.ofMinutes(1);
 
   /** A drain cordons first. By then the guard has seen the drain, and moves the leader itself. */
@@ -130,9 +134,9 @@ public final class RepairPlanner {
                 call(
                     proposal,
                     next.member().id(),
-                    "Move of etcd's leadership from the %s %s to %s."
+                    "%s %s to %s."
                         .formatted(
-                            cordoned ? "cordoned node" : "slow member",
+                            cordoned ? OFF_CORDONED_NODE : OFF_SLOW_MEMBER,
                             leader.get().title(),
                             next.title())));
   }

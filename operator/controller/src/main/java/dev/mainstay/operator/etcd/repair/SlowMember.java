@@ -63,7 +63,12 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
   private Optional<String> stopped(RepairFacts facts) {
     Disks.Slow slow = Objects.requireNonNull(disks().slow());
     List<Repair> moves =
-        facts.before().actions().stream().filter(r -> r.type() == ActionType.MoveLeader).toList();
+        facts.before().actions().stream()
+            .filter(
+                r ->
+                    r.type() == ActionType.MoveLeader
+                        && !r.message().startsWith(RepairPlanner.OFF_CORDONED_NODE))
+            .toList();
     if (moves.stream()
         .filter(
             r -> r.result() == Result.Succeeded && !Member.hex(slow.member()).equals(r.memberId()))

@@ -96,6 +96,24 @@ class SlowMemberTest {
     assertThat(cluster.notes).contains("has followed the leadership");
   }
 
+  @Test
+  void moveOffACordonedNodeIsNoSignThatSlownessFollowsTheLeadership() {
+    // Given
+    var repaired = new RepairedCluster(3);
+    repaired.moveSlowLeader = true;
+    repaired.etcd.disks.take(3, 3, 3);
+    repaired.seconds(30).etcd.cordoned.add("cp-1");
+    assertThat(repaired.seconds(60).calls).containsExactly("move to 2");
+    repaired.etcd.cordoned.clear();
+
+    // When
+    repaired.etcd.disks.take(3, 400, 3);
+
+    // Then
+    assertThat(repaired.seconds(300).calls).hasSize(2);
+    assertThat(repaired.notes).doesNotContain("has followed the leadership");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void limitOfAttemptsSurvivesChangesOfTheOperatorsLeader(boolean movesWork) {
