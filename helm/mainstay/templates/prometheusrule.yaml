@@ -250,6 +250,14 @@ groups:
       summary: Only one API server is left behind ControlPlaneEndpoint {{ "{{ $labels.endpoint }}" }}.
       description: If it fails as well, clients get no answer. The condition BackendsHealthy names those that are down, and where to look.
       runbook_url: {{ $docs }}/alerts.md#mainstaylastapiserver
+  - alert: MainstayAPIServerCertificateRefused
+    expr: max by (kind, name) (mainstay_condition{type="BackendsHealthy",status="False",reason="CertificateRefused"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: ControlPlaneEndpoint {{ "{{ $labels.name }}" }} avoids an API server whose certificate clients would refuse.
+      description: The other API servers carry its clients. The condition BackendsHealthy names the node and the flaw.
+      runbook_url: {{ $docs }}/alerts.md#mainstayapiservercertificaterefused
   # After several elections of etcd, the kubelet may delay a restart by minutes.
   - alert: MainstayComponentDown
     expr: max by (component, node) (mainstay_component_up) == 0
