@@ -62,11 +62,20 @@ class ProductionFilesTest {
   @Test
   void readmeShowsTheResourcesOfTheSample() {
     // When
-    String shown = read("README.md").replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+    String shown = read("README.md").replaceFirst("(?s).*## Install.*?```yaml\n(.*?)```.*", "$1");
 
     // Then
     assertThat(Chart.documents(shown.replace("172.30.0.100", "VIRTUAL_IP")))
         .isEqualTo(Chart.documents(Checkout.sample("production.yaml")));
+  }
+
+  @Test
+  void readmeBeginsWithTheSmallestSample() {
+    // When
+    String shown = read("README.md").replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+
+    // Then
+    assertThat(Chart.documents(shown)).isEqualTo(Chart.documents(Checkout.sample("endpoint.yaml")));
   }
 
   @Test
