@@ -184,7 +184,7 @@ class UnattendedE2E {
         .asText()
         .replace("172.30.0.100", cluster.virtualIp(0))
         .replace("MANIFESTS", "/root")
-        .replace("TOKEN", "abcdef.0123456789abcdef")
+        .replace("TOKEN", "manual.0123456789abcdef")
         .replace("CERTIFICATE_KEY", "ab".repeat(32));
   }
 
