@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The exception to every wait of the rollout: if no machine has a virtual IP, the nodes that can
@@ -94,21 +95,21 @@ public final class VacantAddresses {
         && !next.vrrp(address).map(place).equals(written.vrrp(address).map(place));
   }
 
-  /** The members that have never been told of this source address. */
+  /** The members that have never been told of this source address, or are no longer peers. */
   private static List<IpAddress> unaware(
       RolloutState s, String node, Vrrp own, Set<String> starting) {
     NodeConfig before = written(s, node);
-    if (before.vrrp(own.address()).filter(old -> old.source().equals(own.source())).isPresent()) {
-      return before.unaware(own.address());
-    }
-    return s.nodeConfigs().keySet().stream()
-        .filter(member -> !starting.contains(member))
-        .flatMap(member -> written(s, member).vrrp(own.address()).stream())
-        .map(Vrrp::source)
-        .filter(source -> !source.equals(own.source()))
-        .distinct()
-        .sorted()
-        .toList();
+    boolean known =
+        before.vrrp(own.address()).filter(old -> old.source().equals(own.source())).isPresent();
+    List<IpAddress> already = known ? before.unaware(own.address()) : List.of();
+    Stream<IpAddress> members =
+        s.nodeConfigs().keySet().stream()
+            .filter(member -> !starting.contains(member))
+            .flatMap(member -> written(s, member).vrrp(own.address()).stream())
+            .map(Vrrp::source)
+            .filter(source -> !source.equals(own.source()))
+            .filter(source -> !known || !own.peers().contains(source));
+    return Stream.concat(already.stream(), members).distinct().sorted().toList();
   }
 
   private static NodeConfig written(RolloutState s, String node) {

@@ -82,6 +82,27 @@ class MembershipTest {
     assertThat(NodeConfig.read(nodes.get(1).running).unaware(VIP)).hasSize(unaware);
   }
 
+  @Test
+  void nodesYieldToAnAbsentMemberThatIsNoLongerTheirPeer() {
+    // Given
+    var cluster = new SimulatedMachines(new Random(1), 3);
+    List<Host> nodes = List.copyOf(cluster.machines.values());
+    Host third = nodes.getFirst();
+
+    // When
+    third.powered = false;
+    third.selected = false;
+    nodes.subList(1, 3).forEach(node -> node.nic = "enp1s0");
+    cluster.seconds(20);
+    third.powered = true;
+    third.kubelet = false;
+    cluster.seconds(3);
+
+    // Then
+    assertThat(cluster.steps).anyMatch(VacantAddresses.Take.class::isInstance);
+    assertThat(cluster.holders()).hasSize(1);
+  }
+
   @ParameterizedTest
   @CsvSource(
       useHeadersInDisplayName = true,

@@ -61,6 +61,7 @@ final class SimulatedMachines {
     String nic = "eth0";
     boolean powered = true;
     boolean kubelet = true;
+    boolean selected = true;
     boolean holds;
     String running = "";
 
@@ -148,6 +149,10 @@ final class SimulatedMachines {
     Step step =
         VacantAddresses.taken(state, VacantAddresses.in(reports()))
             .orElseGet(() -> Rollout.next(state));
+    boolean leaverNotReady = machines.values().stream().anyMatch(one -> !one.selected && !one.up());
+    if (leaverNotReady && !(step instanceof VacantAddresses.Take)) {
+      return;
+    }
     steps.add(step);
     allocation = step.isPassive() ? allocation : plan.allocation();
     switch (step) {
@@ -174,10 +179,14 @@ final class SimulatedMachines {
   }
 
   private EndpointPlan plan() {
-    List<NodeFacts> facts = machines.values().stream().map(SimulatedMachines::facts).toList();
+    List<NodeFacts> facts =
+        machines.values().stream()
+            .filter(one -> one.selected)
+            .map(SimulatedMachines::facts)
+            .toList();
     Set<String> gone = new TreeSet<>();
     allocation.instances().values().forEach(instance -> gone.addAll(instance.seats().keySet()));
-    gone.removeAll(machines.keySet());
+    facts.forEach(node -> gone.remove(node.name()));
     return EndpointPlanner.plan("main", Specs.with(""), facts, 6443, allocation, gone, Set.of());
   }
 
