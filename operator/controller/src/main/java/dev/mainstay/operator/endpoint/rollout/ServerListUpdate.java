@@ -1,12 +1,14 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
+import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.Step;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +29,14 @@ public record ServerListUpdate(
   public static ServerListUpdate of(Snapshot snapshot, ServerList wanted) {
     Map<String, NodeReport> reports = snapshot.reports();
     reports.keySet().removeIf(node -> !snapshot.ready(node));
+    ServerList stored = ServerList.stored(snapshot.name(), snapshot.configMaps());
     return new ServerListUpdate(
-        ServerList.stored(snapshot.name(), snapshot.configMaps()), wanted, reports);
+        isLeftOver(stored, wanted, snapshot.pods()) ? ServerList.NONE : stored, wanted, reports);
+  }
+
+  /** A rollback leaves the list behind, and the first pod of the next upgrade must not get it. */
+  static boolean isLeftOver(ServerList stored, ServerList wanted, List<Pod> pods) {
+    return !stored.equals(wanted) && pods.stream().noneMatch(LbDaemonSet::followsServerList);
   }
 
   Optional<Step> write() {
@@ -50,10 +58,6 @@ public record ServerListUpdate(
       return unknown && loadBalancers().anyMatch(one -> one.backendsUp() > 0) ? stored : wanted;
     }
     Backend kept = up.getFirst();
-    // A name cannot have two addresses. The node's agent has answered on the new one.
-    if (wanted.names().equals(List.of(kept.name())) && reports.containsKey(kept.name())) {
-      return wanted;
-    }
     return new ServerList(
         Stream.concat(
                 Stream.of(kept),
@@ -105,7 +109,8 @@ public record ServerListUpdate(
                     EndpointReason.LAST_BACKEND,
                     ("HAProxy keeps the API server of %s at %s until another one passes its health"
                             + " check. If this persists, check that the API servers of %s answer"
-                            + " on the InternalIPs of their Nodes.")
+                            + " on the InternalIPs of their Nodes. For a single node with a new address, see"
+                            + " docs/operations.md.")
                         .formatted(
                             kept.name(), kept.address(), String.join(", ", wanted.names()))));
   }

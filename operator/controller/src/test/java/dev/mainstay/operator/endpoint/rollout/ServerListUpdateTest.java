@@ -12,6 +12,9 @@ import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +42,8 @@ class ServerListUpdateTest {
           the new ones are not known yet | a1 c3 d4 | a1 b2    | ''    | c3 d4    | ''       | WaitingForLoadBalancers
           all get other addresses        | a1 b2    | a1 b2    | ''    | a3 b4    | a1 b4    | LastBackend
           all old servers are lost       | a1 b2    | a1 b2    | a b   | c3       | c3       | LastBackend
-          the only node moves            | a1       | a1       | ''    | a3       | a3       | LastBackend
-          the only node moves unheard    | b2       | b2       | ''    | b3       | ''       | LastBackend
+          the only node moves            | a1       | a1       | a     | a3       | a3       | LastBackend
+          its old address still works    | a1       | a1       | ''    | a3       | ''       | LastBackend
           """)
   void listKeepsAServerThatIsUp(
       String name,
@@ -80,6 +83,24 @@ class ServerListUpdateTest {
 
     // Then
     assertThat(read.servers()).hasSize(servers);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a1, config, true", "a1, servers, false", "c3, config, false"})
+  void listThatNoPodFollowsIsReplacedAtOnce(String stored, String volume, boolean replaced) {
+    // Given
+    Pod pod =
+        new PodBuilder()
+            .withNewSpec()
+            .addNewVolume()
+            .withName(volume)
+            .endVolume()
+            .endSpec()
+            .build();
+
+    // When, then
+    assertThat(ServerListUpdate.isLeftOver(list(stored), list("c3"), List.of(pod)))
+        .isEqualTo(replaced);
   }
 
   private static ServerList list(String servers) {

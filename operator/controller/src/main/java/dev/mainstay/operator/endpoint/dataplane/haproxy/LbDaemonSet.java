@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -33,6 +34,8 @@ import java.util.TreeMap;
  * not place two pods with the same port on a node.
  */
 public final class LbDaemonSet {
+  private static final String SERVERS = "servers";
+
   /** One of the two load balancers of a node. */
   public enum Twin {
     A(Component.LB_A, "a"),
@@ -113,7 +116,7 @@ public final class LbDaemonSet {
     List<VolumeMount> mounts =
         List.of(
             readOnly("config", "/etc/mainstay/lb"),
-            readOnly("servers", "/etc/mainstay/servers"),
+            readOnly(SERVERS, "/etc/mainstay/servers"),
             readOnly("ca", "/etc/mainstay/ca"));
     PodSpecBuilder pod =
         new PodSpecBuilder()
@@ -134,9 +137,14 @@ public final class LbDaemonSet {
   }
 
   /** Projected, because such a volume is in memory, and HAProxy reads the list every second. */
+  /** False for a pod of version 0.5.0 or earlier, and for those of other components. */
+  public static boolean followsServerList(Pod pod) {
+    return pod.getSpec().getVolumes().stream().anyMatch(volume -> SERVERS.equals(volume.getName()));
+  }
+
   private static Volume servers(ChildSettings settings) {
     return new VolumeBuilder()
-        .withName("servers")
+        .withName(SERVERS)
         .withNewProjected()
         .withDefaultMode(Operand.READABLE)
         .addNewSource()
