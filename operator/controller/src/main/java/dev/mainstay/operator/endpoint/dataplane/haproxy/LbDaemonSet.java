@@ -136,12 +136,12 @@ public final class LbDaemonSet {
         pod);
   }
 
-  /** Projected, because such a volume is in memory, and HAProxy reads the list every second. */
   /** False for a pod of version 0.5.0 or earlier, and for those of other components. */
   public static boolean followsServerList(Pod pod) {
     return pod.getSpec().getVolumes().stream().anyMatch(volume -> SERVERS.equals(volume.getName()));
   }
 
+  /** Projected, because such a volume is in memory, and HAProxy reads the list every second. */
   private static Volume servers(ChildSettings settings) {
     return new VolumeBuilder()
         .withName(SERVERS)
