@@ -146,8 +146,9 @@ public final class Applier {
         LOG.atInfo()
             .addKeyValue("name", snapshot.name())
             .log("list of API servers written: {}", String.join(", ", w.list().names()));
-        apply(w.list().configMap(settings));
-        snapshot.nodes().keySet().forEach(node -> nudgeLoadBalancers(snapshot, node));
+        if (applyAsRead(snapshot, w.list().configMap(settings)).isPresent()) {
+          snapshot.nodes().keySet().forEach(node -> nudgeLoadBalancers(snapshot, node));
+        }
       }
       case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
       case Step.HandOver h -> {}
@@ -190,21 +191,25 @@ public final class Applier {
   private Optional<ConfigMap> applyIfUnchanged(Snapshot snapshot, ConfigMap vip) {
     int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
     vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
-    ConfigMap read = snapshot.configMaps().get(vip.getMetadata().getName());
+    return applyAsRead(snapshot, vip);
+  }
+
+  /** Empty if the ConfigMap has changed since the snapshot. */
+  private Optional<ConfigMap> applyAsRead(Snapshot snapshot, ConfigMap map) {
+    String name = map.getMetadata().getName();
+    ConfigMap read = snapshot.configMaps().get(name);
     if (read != null) {
-      vip.getMetadata().setResourceVersion(read.getMetadata().getResourceVersion());
+      map.getMetadata().setResourceVersion(read.getMetadata().getResourceVersion());
     }
     try {
-      return Optional.of(apply(vip));
+      return Optional.of(apply(map));
     } catch (KubernetesClientException e) {
       if (!ServerSideApply.isConflict(e)) {
         throw e;
       }
       LOG.atInfo()
           .addKeyValue("name", snapshot.name())
-          .log(
-              "keepalived's configurations changed since they were read; retrying in the"
-                  + " next reconciliation");
+          .log("{} changed since it was read; retrying in the next reconciliation", name);
       return Optional.empty();
     }
   }
