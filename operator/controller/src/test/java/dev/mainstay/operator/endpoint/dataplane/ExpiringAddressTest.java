@@ -16,7 +16,7 @@ class ExpiringAddressTest extends ImageTestBase {
     assertThat(
             run(
                 """
-                mount -t tmpfs -o size=1m tmpfs /run/cp-1 && mkdir /run/cp-1/vip /run/cp-1/json
+                mount -t tmpfs -o size=1m tmpfs /run/cp-1 && mkdir /run/cp-1/{vip,json,shm}
                 agents
                 tell cp-1
                 await 'lifetime cp-1' limited
