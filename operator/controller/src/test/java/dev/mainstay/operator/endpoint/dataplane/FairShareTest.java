@@ -35,7 +35,9 @@ class FairShareTest extends FakeServersTestBase {
             await '0 0'
             state() { echo $(($(count 9441) + $(count 9442))); }
             open %1$s 8443 200; echo "up to the limit of both: $(await 200)"
-            open %1$s 8443 400; echo "above it: $(await 300)"
+            # One burst could all go to one HAProxy, while the other has paused its listener.
+            for _ in {1..80}; do open %1$s 8443 5; sleep 0.05; done
+            echo "above it: $(await 300)"
             open %2$s 8443 10; echo "with another address: $(await 310)"
             get 9441 /status | grep -oP '"busiest":"\\K[^"]*'
             dropped() { get $1 /metrics | grep -oP '^haproxy_process_dropped_logs_total \\K\\d+'; }
