@@ -83,6 +83,28 @@ class PreferLocalTest extends FakeServersTestBase {
     assertThat(output.strip()).isEqualTo("2 3, 6 open, tried first: 1");
   }
 
+  @Test
+  void metricsOfTheBackendLocalFollowTheNodesOwnServer() throws IOException {
+    // When
+    String output =
+        runPreferringLocal(
+            """
+            state() {
+              get 9441 '/metrics?scope=server' | grep -oP '_status.proxy="local",server="\\K.*(?=". 1$)' | sed 's/".*"/ /'
+            }
+            servers failing open open; token ''; load_balancer; agent
+            await 'cp-1 UP'
+            replica 'drained cp-1'; await 'cp-1 DRAIN'
+            replica ''; await 'cp-1 UP'
+            token valid; await 'cp-1 DOWN'
+            token ''; await 'cp-1 UP'
+            """);
+
+    // Then
+    assertThat(output.lines())
+        .containsExactly("cp-1 UP", "cp-1 DRAIN", "cp-1 UP", "cp-1 DOWN", "cp-1 UP");
+  }
+
   @ParameterizedTest
   @CsvSource({"cp-2, 2", "not-listed, 1 2 3"})
   void sameConfigurationServesEveryNode(String node, String servers) throws IOException {

@@ -35,6 +35,10 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
           keepalive();
         },
         word("backend last-resort"));
+    if (prefersLocal) {
+      // Gets no connections. For the metrics, servers.lua mirrors this node's API server here.
+      file.section(() -> file.line(word("balance roundrobin")), word("backend local"));
+    }
   }
 
   /**

@@ -7,7 +7,7 @@ local NODE = os.getenv("NODE_NAME") or ""
 local REMOVED_SECONDS = 50 -- as long as a HAProxy that stops keeps its connections
 
 -- Clients wait until last-resort has a server, so it comes last.
-local BACKENDS = { { "apiservers", CHECKED_OPTIONS }, { "check", TLS_OPTIONS }, { "last-resort", "" } }
+local BACKENDS = { { "apiservers", CHECKED_OPTIONS }, { "check", TLS_OPTIONS }, { "local", "" }, { "last-resort", "" } }
 
 local function read()
   local file = io.open(FILE)
@@ -40,7 +40,18 @@ local removed = {} -- by name, the seconds since the removal
 local started = false
 
 local function find(backend, name)
-  return core.backends[backend].servers[name]
+  local proxy = core.backends[backend]
+  return proxy and proxy.servers[name]
+end
+
+local function is_up(server)
+  local status = server:get_stats().status
+  return not status:find("^DOWN") and not status:find("^MAINT")
+end
+
+local function is_drained(server)
+  local draining = server:is_draining()
+  return draining ~= false and draining ~= 0
 end
 
 -- Lua has no functions that add or delete a server.
@@ -83,7 +94,9 @@ local function apply(list)
   end
   for _, backend in ipairs(BACKENDS) do
     for _, entry in ipairs(changed) do
-      admit(backend[1], backend[2], entry)
+      if backend[1] ~= "local" or (core.backends["local"] and entry.name == NODE) then
+        admit(backend[1], backend[2], entry)
+      end
     end
   end
   for _, entry in ipairs(changed) do
@@ -115,6 +128,15 @@ local function retire(name)
   addresses[name] = not gone and addresses[name] or nil
 end
 
+-- Only PreferLocal has this backend. "track" does not work for a server that is added at run time.
+local function mirror_local()
+  local own, copy = find("apiservers", NODE), find("local", NODE)
+  if own and copy and not removed[NODE] then
+    copy[is_drained(own) and "set_drain" or "set_ready"](copy)
+    copy[is_up(own) and "check_force_up" or "check_force_down"](copy)
+  end
+end
+
 local function step()
   local text = read()
   wanted = text ~= wanted.text and parse(text) or wanted
@@ -124,6 +146,7 @@ local function step()
   for name in pairs(removed) do
     retire(name)
   end
+  mirror_local()
 end
 
 core.register_task(function()
@@ -151,8 +174,7 @@ end)
 -- use-server skips a server that is down, but not one that is drained.
 core.register_fetches("local_server", function()
   local one = find("apiservers", NODE)
-  local draining = one and one:is_draining()
-  return (draining == false or draining == 0) and "usable" or "unusable"
+  return one and not is_drained(one) and "usable" or "unusable"
 end)
 
 core.register_fetches("servers_id", function()
@@ -162,9 +184,7 @@ end)
 core.register_fetches("servers_json", function()
   local parts = {}
   for i, entry in ipairs(applied) do
-    local status = find("apiservers", entry.name):get_stats().status
-    local up = not status:find("^DOWN") and not status:find("^MAINT")
-    parts[i] = ('{"name":"%s","up":%s}'):format(entry.name, up)
+    parts[i] = ('{"name":"%s","up":%s}'):format(entry.name, is_up(find("apiservers", entry.name)))
   end
   return "[" .. table.concat(parts, ",") .. "]"
 end)
