@@ -69,8 +69,7 @@ public record Node(
 
   /**
    * The node as a resource with these virtual IPs sees it. Without an IPv6 one, a node that has
-   * only an IPv6 InternalIP has none, so that it is neither backend nor candidate. A node that
-   * lacks only a pod network counts as ready.
+   * only an IPv6 InternalIP has none, so that it is neither backend nor candidate.
    */
   public Node serving(Collection<IpAddress> virtualIps) {
     boolean reachable =
@@ -83,8 +82,9 @@ public record Node(
         addresses,
         podCidrs,
         cordoned,
-        runsHostPods(),
-        networkUnavailable);
+        ready,
+        networkUnavailable,
+        awaitsPodNetwork);
   }
 
   /**

@@ -76,7 +76,7 @@ class NodesTest {
     // Then
     assertThat(node.ready()).as("for pools and drains").isFalse();
     assertThat(node.runsHostPods()).isEqualTo(serves);
-    assertThat(node.serving(List.of(ip("192.0.2.100"))).ready()).isEqualTo(serves);
+    assertThat(node.serving(List.of(ip("192.0.2.100"))).runsHostPods()).isEqualTo(serves);
   }
 
   @Test

@@ -34,7 +34,7 @@ public record PodRefusals(KubernetesClient client, String namespace, Clock clock
         (component, set) -> {
           boolean missing =
               nodes.values().stream()
-                  .filter(Node::ready)
+                  .filter(Node::runsHostPods)
                   .anyMatch(n -> !hasPod(pods, component, n.name()));
           if (missing) {
             newest(set).ifPresent(message -> found.put(component, message));

@@ -283,7 +283,7 @@ public record Remover(
       if (node == null || component.isEmpty()) {
         continue;
       }
-      if (Optional.ofNullable(snapshot.nodes().get(node)).filter(Node::ready).isPresent()) {
+      if (Optional.ofNullable(snapshot.nodes().get(node)).filter(Node::runsHostPods).isPresent()) {
         pods.computeIfAbsent(component.get(), c -> new TreeSet<>()).add(node);
       } else if (!component.get().balances()) {
         unready.add(node);

@@ -98,7 +98,7 @@ public record FormerOwners(
                 .orElse(null);
     Set<String> silent = new TreeSet<>();
     selected.values().stream()
-        .filter(node -> node.ready() && !reports.containsKey(node.name()))
+        .filter(node -> node.runsHostPods() && !reports.containsKey(node.name()))
         .forEach(node -> silent.add(node.name()));
     return new FormerOwners(owners, holder, strangers, silent);
   }

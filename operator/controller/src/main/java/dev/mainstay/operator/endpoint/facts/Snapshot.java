@@ -205,7 +205,7 @@ public record Snapshot(
 
   public boolean ready(String node) {
     Node seen = nodes.get(node);
-    return seen != null && seen.ready();
+    return seen != null && seen.runsHostPods();
   }
 
   /** Whether the selected node is cordoned, which usually means that it will be drained soon. */

@@ -172,7 +172,7 @@ final class Fitness {
   String unfit(String name, Predicate<IpAddress> addresses) {
     NodeReport report = reports.get(name);
     Node node = snapshot.nodes().get(name);
-    if (node == null || !node.ready()) {
+    if (node == null || !node.runsHostPods()) {
       return "its Node is not Ready";
     }
     if (report == null) {

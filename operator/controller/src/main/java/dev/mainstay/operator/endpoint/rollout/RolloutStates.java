@@ -158,13 +158,16 @@ final class RolloutStates {
               .anyMatch(RolloutState.Pod::proven);
       boolean expected = RolloutState.runsOn(name, component, holding);
       boolean out =
-          expected && snapshot.daemonSets().containsKey(component) && node.ready() && !proven;
+          expected
+              && snapshot.daemonSets().containsKey(component)
+              && node.runsHostPods()
+              && !proven;
       if (fitness.overdue(name, component, out)) {
         overdue.add(component);
       }
     }
     return new RolloutState.Node(
-        node.ready(),
+        node.runsHostPods(),
         fitness.unfit(name).isEmpty(),
         config.map(NodeReport.Config::hash),
         config.map(NodeReport.Config::refused).orElse(""),

@@ -82,7 +82,8 @@ public record ServiceWish(
       Collection<Node> nodes, Family family, Collection<String> down) {
     List<IpAddress> working =
         addresses(
-            nodes.stream().filter(n -> n.ready() && !down.contains(n.name())).toList(), family);
+            nodes.stream().filter(n -> n.runsHostPods() && !down.contains(n.name())).toList(),
+            family);
     return working.isEmpty() ? addresses(nodes, family) : working;
   }
 
