@@ -211,6 +211,10 @@ final class Probes implements AutoCloseable {
   }
 
   private void readCertificates() {
+    // The agents ask the replica of their node, which must not lag behind the status.
+    if (targets.certificateRefused()) {
+      certificates.leaderHasFoundAFlaw();
+    }
     certificates.refresh(apiServers(), clock.instant());
     refusals.refresh(targets.endpoints(), clock.instant());
   }

@@ -38,6 +38,7 @@ public final class CertificateWatch {
   private @Nullable Long filesReadAt;
   private volatile int port;
   private volatile boolean renewalExpected;
+  private boolean outdated;
   private long reads;
 
   private record Sight(long at, boolean answered, @Nullable Seen shown) {}
@@ -61,7 +62,9 @@ public final class CertificateWatch {
     Map<String, IpAddress> due = new HashMap<>(apiServers);
     synchronized (this) {
       boolean expired = dates(apiServers.keySet()).dates().stream().anyMatch(d -> d.expired(now));
-      Duration interval = expired || renewalExpected ? WAITED_FOR : AT_REST;
+      Duration usual = expired || renewalExpected ? WAITED_FOR : AT_REST;
+      Duration interval = outdated ? Duration.ZERO : usual;
+      outdated = false;
       // The leader reads a new node before the status lists it, so a recent one stays.
       byNode
           .entrySet()
@@ -125,6 +128,13 @@ public final class CertificateWatch {
   /** While this is true, the certificates are read more often. */
   void expectRenewal(boolean expected) {
     renewalExpected = expected;
+  }
+
+  /**
+   * The next {@link #refresh} reads all that answer, unless this replica knows of a flaw itself.
+   */
+  public synchronized void leaderHasFoundAFlaw() {
+    outdated = !renewalExpected;
   }
 
   private synchronized void remember(Collection<String> asked, Map<String, Seen> answers) {

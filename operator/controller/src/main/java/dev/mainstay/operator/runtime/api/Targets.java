@@ -14,6 +14,7 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.runtime.AtomicFile;
+import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken;
 import java.io.IOException;
@@ -49,6 +50,8 @@ public final class Targets {
   /** What the file contains: {@link #now} without the workers. */
   private Saved onDisk = now;
 
+  private volatile boolean certificateRefused;
+
   public Targets(Path stateDir, ObjectMapper json) {
     this.file = stateDir.resolve("targets.json");
     this.json = json;
@@ -73,6 +76,11 @@ public final class Targets {
    */
   public StatusToken token() {
     return now.token();
+  }
+
+  /** Whether the status of an endpoint says that an API server is avoided for its certificate. */
+  public boolean certificateRefused() {
+    return certificateRefused;
   }
 
   public List<EndpointTargets> endpoints() {
@@ -168,6 +176,7 @@ public final class Targets {
                     node -> endpoints.stream().anyMatch(e -> e.nodes().containsKey(node.name())))
                 .collect(Collectors.toMap(Node::name, Node::internalIps)));
     now = next;
+    certificateRefused = informers.endpoints().stream().anyMatch(Targets::refusesCertificate);
     List<MonitorConfig> few =
         topologies.stream().map(t -> MonitorConfig.withoutWorkers(t, nodes)).toList();
     var kept = new Saved(next.endpoints(), few, next.token(), next.histories(), next.internalIps());
@@ -187,6 +196,12 @@ public final class Targets {
               "cannot cache the topology on disk; it would be unknown after a restart without"
                   + " an API server");
     }
+  }
+
+  private static boolean refusesCertificate(ControlPlaneEndpoint endpoint) {
+    return Stream.ofNullable(endpoint.getStatus())
+        .flatMap(status -> Stream.ofNullable(status.conditions()).flatMap(List::stream))
+        .anyMatch(one -> EndpointReason.CERTIFICATE_REFUSED.text().equals(one.reason()));
   }
 
   private static List<Failover> history(ControlPlaneEndpoint endpoint) {

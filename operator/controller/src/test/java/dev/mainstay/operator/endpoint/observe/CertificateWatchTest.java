@@ -157,6 +157,24 @@ class CertificateWatchTest {
     assertThat(rounds).hasValue(more);
   }
 
+  @ParameterizedTest(name = "this replica knows of a flaw: {0}")
+  @CsvSource({"false, 1", "true, 0"})
+  void readsAtOnceWhatTheLeaderHasFound(boolean known, int more) throws Exception {
+    // Given
+    TestTls.show(tls, "server");
+    nextAnswer();
+    watch.expectRenewal(known);
+    rounds.set(0);
+
+    // When
+    watch.leaderHasFoundAFlaw();
+    after(1, NODES);
+    after(1, NODES);
+
+    // Then
+    assertThat(rounds).hasValue(more);
+  }
+
   @Test
   void replicaThatLeadsAgainKnowsOfARenewalInBetween() throws Exception {
     // Given
