@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param drains null if no node was drained
  * @param writes null unless the duration of writes is the result
  * @param nodeChanges null unless nodes were replaced
+ * @param gapsMs sum of all times without service; null unless good and failed requests may
+ *     alternate
  */
 @JsonPropertyOrder({
   "at",
@@ -45,7 +47,8 @@ import org.jspecify.annotations.Nullable;
   "clients",
   "drains",
   "writes",
-  "nodeChanges"
+  "nodeChanges",
+  "gapsMs"
 })
 public record FaultRun(
     String at,
@@ -62,7 +65,8 @@ public record FaultRun(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientTimes clients,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Drains drains,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteTimes writes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NodeChanges nodeChanges) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NodeChanges nodeChanges,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long gapsMs) {
 
   /**
    * More than two intervals of the probe. If an attempt starts later, the machine was overloaded.
@@ -90,6 +94,7 @@ public record FaultRun(
         seen.outages().stream().allMatch(OutageReport.Outage::over),
         1,
         elapsed.toSeconds(),
+        null,
         null,
         null,
         null,
@@ -122,7 +127,8 @@ public record FaultRun(
         null,
         null,
         null,
-        null);
+        null,
+        seen.outages().stream().mapToLong(OutageReport.Outage::millis).sum());
   }
 
   /** A run that is measured with writes over open connections, in place of the probe. */
@@ -142,6 +148,7 @@ public record FaultRun(
         elapsed.toSeconds(),
         null,
         drains,
+        null,
         null,
         null);
   }
@@ -163,6 +170,7 @@ public record FaultRun(
         null,
         null,
         times,
+        null,
         null);
   }
 
@@ -183,7 +191,8 @@ public record FaultRun(
         null,
         null,
         null,
-        changes);
+        changes,
+        null);
   }
 
   /** Returns whether the probe was late. The figures are then doubtful. */
@@ -236,7 +245,8 @@ public record FaultRun(
         times,
         drains,
         writes,
-        nodeChanges);
+        nodeChanges,
+        gapsMs);
   }
 
   /** Returns one line for the console. */
@@ -260,6 +270,7 @@ public record FaultRun(
                     + (attempts > 1 ? ", attempt " + attempts : "")
                     + (over ? "" : ", NOT OVER"),
                 elapsedSeconds)
+        + (gapsMs == null ? "" : "; sum of the gaps " + gapsMs + " ms")
         + (clients == null ? "" : "; " + clients.text())
         + (drains == null ? "" : "; " + drains);
   }

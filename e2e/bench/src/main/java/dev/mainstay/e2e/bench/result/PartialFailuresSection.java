@@ -25,7 +25,7 @@ public final class PartialFailuresSection {
     Table table =
         Table.of(
             "partial-failures",
-            "fault | Mainstay, median | Mainstay, each run | kube-vip's manifest");
+            "fault | Mainstay, median | Mainstay, each run | kube-vip's manifest | Mainstay, sum of the gaps");
     for (Scenario scenario : Scenario.values()) {
       if (scenario.partial().isPresent() || scenario == POWER_LOSS.scenario()) {
         List<Gap> own = gaps(runs, new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario));
@@ -34,7 +34,8 @@ public final class PartialFailuresSection {
                 scenario.partial().map(PartialFault::text).orElse("the holder loses its power"),
                 own.isEmpty() ? MISSING : text(Percentile.among(own, 50)),
                 each(own),
-                each(gaps(runs, new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, scenario))));
+                each(gaps(runs, new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, scenario))),
+                each(sums(runs, new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario))));
       }
     }
     return runs.rows().isEmpty()
@@ -79,6 +80,14 @@ public final class PartialFailuresSection {
     return runs.row(key).stream()
         .flatMap(row -> row.samples().stream())
         .map(run -> new Gap(run.outageMs(), run.over()))
+        .toList();
+  }
+
+  /** Empty for a power loss, which has one gap. */
+  private static List<Gap> sums(FaultTable runs, RowKey key) {
+    return runs.row(key).stream()
+        .flatMap(row -> row.samples().stream())
+        .flatMap(run -> Stream.ofNullable(run.gapsMs()).map(sum -> new Gap(sum, run.over())))
         .toList();
   }
 

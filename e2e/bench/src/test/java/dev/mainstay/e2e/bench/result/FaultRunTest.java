@@ -24,7 +24,7 @@ class FaultRunTest {
 
   private static FaultRun late(long millis) {
     return new FaultRun(
-        START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null, null, null, null);
+        START.toString(), 0, 0, 100, 0, 0, null, millis, true, 1, 5, null, null, null, null, null);
   }
 
   @Test
@@ -48,7 +48,22 @@ class FaultRunTest {
     assertThat(run)
         .isEqualTo(
             new FaultRun(
-                START.toString(), 340, 380, 6, 3, 0, 330L, 7, true, 1, 61, null, null, null, null));
+                START.toString(),
+                340,
+                380,
+                6,
+                3,
+                0,
+                330L,
+                7,
+                true,
+                1,
+                61,
+                null,
+                null,
+                null,
+                null,
+                null));
     assertThat(run.text())
         .isEqualTo(
             "outage   340 ms, the last failure after   380 ms,    3 of     6 failed,"

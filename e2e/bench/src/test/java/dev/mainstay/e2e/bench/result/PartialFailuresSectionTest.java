@@ -26,6 +26,7 @@ class PartialFailuresSectionTest {
     // When, Then
     assertThat(PartialFailuresSection.table(runs).markdown())
         .contains("starts on the holder | 11.0 s | 11.0 s, no recovery, 8.0 s | not measured |");
+    assertThat(lastFailsAt(9, true).gapsMs()).isEqualTo(1000);
   }
 
   private static FaultRun lastFailsAt(int second, boolean steady) {
