@@ -132,6 +132,11 @@ answers() {
   TARGET=$VIP/9443 serves "$1" 503
 }
 
+# raised NODE: waits until its keepalived has the priority of a confirmed holder
+raised() {
+  await "grep -o 'effective priority from .*' /run/cp-$1/log | tail -n 1 | grep -c 'to 253$'" 1
+}
+
 # The nodes whose keepalived has ever lowered its priority.
 demoted() {
   echo "demoted: $(grep -l 'effective priority from .* to 1$' /run/cp-?/log | cut -d / -f 3 | xargs)"

@@ -40,6 +40,18 @@ public record PartialFailures(Mainstay mainstay) {
     return ranked.getLast();
   }
 
+  /** Waits until the holder's agent has raised its priority. */
+  public void awaitRaised() {
+    String files = "/var/lib/kubelet/pods/*/volumes/*/*/raised-" + mainstay.virtualIp();
+    Waiting.until(
+        "the holder has raised its priority",
+        LIMIT,
+        PAUSE,
+        () ->
+            mainstay.cluster().exec(mainstay.holder(), "sh", "-c", "grep -qs 1 " + files).exitCode()
+                == 0);
+  }
+
   /** Causes the fault, and sends requests while it lasts. The caller has to repair the node. */
   public TwelveRequests requestsDuring(PartialFault fault, LabNode victim) {
     PartialFault.prepare(mainstay.cluster(), victim);

@@ -178,7 +178,19 @@ class PartialFailuresE2E {
   @Test
   @Order(4)
   void deafStandby() {
+    // Given
+    var _ = failures.victim(PartialFault.DEAF_STANDBY);
+    String holder = mainstay.holder().name();
+    var watch = AddressWatch.start(cluster, mainstay.virtualIp());
+
+    // When
     var _ = assertServedAndReported(PartialFault.DEAF_STANDBY);
+
+    // Then
+    AddressTimeline seen = watch.stop();
+    assertThat(seen.changes())
+        .as(seen.summary())
+        .noneMatch(change -> change.node().equals(holder) && !change.present());
   }
 
   @Test
@@ -257,6 +269,7 @@ class PartialFailuresE2E {
   private LabNode assertServedAndReported(PartialFault fault) {
     // Given
     LabNode victim = failures.victim(fault);
+    failures.awaitRaised();
     repairs.add(() -> PartialFault.repair(cluster, victim));
 
     // When

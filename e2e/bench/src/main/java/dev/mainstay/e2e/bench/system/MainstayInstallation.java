@@ -170,7 +170,10 @@ public final class MainstayInstallation implements Installation {
 
   @Override
   public LabNode victim(PartialFault fault, KubeadmCluster cluster) {
-    return new PartialFailures(mainstay()).victim(fault);
+    var failures = new PartialFailures(mainstay());
+    LabNode victim = failures.victim(fault);
+    failures.awaitRaised();
+    return victim;
   }
 
   @Override

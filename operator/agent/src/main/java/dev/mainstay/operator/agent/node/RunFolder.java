@@ -245,6 +245,17 @@ public final class RunFolder {
     return track(folder.resolve("demoted-" + source), demoted);
   }
 
+  /** Raises a holder's priority, or ends that. keepalived empties the file when it stands by. */
+  public void raise(IpAddress address, boolean raised) throws IOException {
+    if (raised != isRaised(address)) {
+      var _ = track(folder.resolve("raised-" + address), raised);
+    }
+  }
+
+  public boolean isRaised(IpAddress address) {
+    return "1\n".equals(read(folder.resolve("raised-" + address)));
+  }
+
   public boolean isSourceLost(IpAddress source) {
     return "1\n".equals(read(folder.resolve("source-" + source)));
   }

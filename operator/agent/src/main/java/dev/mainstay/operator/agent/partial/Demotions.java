@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.partial;
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Decision;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -29,6 +30,8 @@ final class Demotions {
   private final Executor threads;
   private final Map<IpAddress, Optional<Symptom>> told = new HashMap<>();
   private final Set<IpAddress> muteFiles = new HashSet<>();
+  private final Set<IpAddress> judged = new HashSet<>();
+  private final ProblemLog problems;
   private long announced;
   private int turn;
 
@@ -36,6 +39,7 @@ final class Demotions {
     this.machine = machine;
     this.rules = rules;
     this.threads = threads;
+    this.problems = new ProblemLog(machine.log());
   }
 
   /** Networks that are no longer among the decisions get their priority back. */
@@ -50,6 +54,8 @@ final class Demotions {
           decision.muted().forEach(address -> muted.put(address, network.source()));
           yielded.addAll(decision.yielded());
         });
+    // First, because keepalived adds the weights, and a demoted node must have priority 1.
+    raise(decisions);
     for (var entry : symptoms.entrySet()) {
       demote(entry.getKey(), entry.getValue());
     }
@@ -60,6 +66,28 @@ final class Demotions {
     }
     muteFiles.retainAll(muted.keySet());
     announce(decisions);
+  }
+
+  private void raise(Map<VrrpNetwork, Decision> decisions) {
+    Map<IpAddress, Boolean> wanted = new HashMap<>();
+    judged.forEach(address -> wanted.put(address, false));
+    judged.clear();
+    decisions.forEach(
+        (network, decision) -> {
+          judged.addAll(network.virtualIps());
+          network
+              .virtualIps()
+              .forEach(ip -> wanted.put(ip, decision.raised().contains(ip) && holds(ip)));
+        });
+    wanted.forEach(
+        (address, raised) -> {
+          try {
+            machine.files().raise(address, raised);
+          } catch (IOException e) {
+            // Only a raise needs room, and demotions must go on without one.
+            problems.report("cannot raise the priority for %s: %s".formatted(address, e));
+          }
+        });
   }
 
   private void demote(IpAddress source, Optional<Symptom> symptom) throws IOException {

@@ -30,6 +30,7 @@ final class NetworkJudge {
   private Set<IpAddress> unsettled = Set.of();
   private Set<IpAddress> silentPeers = Set.of();
   private Standing standing;
+  private long confirmedSince = Long.MIN_VALUE;
   private long closedUntil = Long.MIN_VALUE;
   private long fullUntil = Long.MIN_VALUE;
 
@@ -38,9 +39,15 @@ final class NetworkJudge {
    *
    * @param takesPart whether it holds the addresses, or would take them
    * @param contested held addresses for which another machine answers too
+   * @param raised addresses for which its priority is raised
    * @param target whether a switchover leads to this node
    */
-  record Role(boolean takesPart, Set<IpAddress> held, Set<IpAddress> contested, boolean target) {}
+  record Role(
+      boolean takesPart,
+      Set<IpAddress> held,
+      Set<IpAddress> contested,
+      Set<IpAddress> raised,
+      boolean target) {}
 
   /**
    * The measurements of one round.
@@ -61,6 +68,7 @@ final class NetworkJudge {
    * What the node does until the next round.
    *
    * @param view what it tells the others
+   * @param raised held addresses for which it has a higher priority than every standby node
    * @param muted addresses that it neither advertises nor announces
    * @param yielded those of them for which it does not answer ARP, because another node does
    * @param reclaimed held addresses to announce, because its mute has ended or a second holder has
@@ -72,6 +80,7 @@ final class NetworkJudge {
   record Decision(
       Witness view,
       Standing standing,
+      Set<IpAddress> raised,
       Set<IpAddress> muted,
       Set<IpAddress> yielded,
       Set<IpAddress> reclaimed,
@@ -145,6 +154,7 @@ final class NetworkJudge {
     return new Decision(
         view,
         standing,
+        raised(network, role, view, now),
         muted,
         muted.stream().filter(contestedAt::containsKey).collect(Collectors.toSet()),
         reclaimed(role, muted, view),
@@ -152,6 +162,27 @@ final class NetworkJudge {
         blockedPeers(round.others(), self),
         Stream.concat(Stream.of(view), round.others().stream())
             .anyMatch(w -> !w.peers().values().stream().allMatch(Reach::works)));
+  }
+
+  /**
+   * A holder rises when a majority answers its handshakes, and for a while no other machine has
+   * answered for the address. It stays raised beside a second holder, because that is the purpose.
+   */
+  private Set<IpAddress> raised(VrrpNetwork network, Role role, Witness view, long now) {
+    boolean confirmed =
+        1 + view.peers().values().stream().filter(Reach::works).count() >= network.majority();
+    if (!confirmed) {
+      confirmedSince = now;
+    }
+    return role.held().stream()
+        .filter(_ -> !standing.isDemoted())
+        .filter(ip -> role.raised().contains(ip) || isOnlyHolder(ip, now))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isOnlyHolder(IpAddress address, long now) {
+    long since = Math.max(confirmedSince, heldSince.getOrDefault(address, now));
+    return now - since >= MEMORY_MILLIS && !contestedAt.containsKey(address);
   }
 
   /** A peer that returns may have had clients on its side of a partition, and yields silently. */

@@ -234,7 +234,7 @@ public final class PartialFailureWatch {
         : tallies.getOrDefault(network.source(), Tally.NONE);
   }
 
-  private static Role role(VrrpNetwork network, Known now) {
+  private Role role(VrrpNetwork network, Known now) {
     NodeReport report = now.report();
     Set<IpAddress> held = new HashSet<>(report.held());
     held.retainAll(network.virtualIps());
@@ -245,6 +245,7 @@ public final class PartialFailureWatch {
         held.stream()
             .filter(ip -> !report.alsoAnswering().getOrDefault(ip, List.of()).isEmpty())
             .collect(Collectors.toSet()),
+        held.stream().filter(machine.files()::isRaised).collect(Collectors.toSet()),
         now.config().takes().stream()
             .anyMatch(vip -> network.virtualIps().contains(vip.address())));
   }

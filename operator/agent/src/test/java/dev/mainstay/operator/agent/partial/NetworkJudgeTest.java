@@ -115,6 +115,64 @@ class NetworkJudgeTest {
     }
   }
 
+  /** Node 0 has the highest stored priority, and returns from a failover with it. */
+  @Seeded(60)
+  void holderStaysWhenAStandbyStopsHearingIt(int seed) {
+    var random = new Random(seed);
+    network = new SimulatedNetwork(3 + seed % 3, random);
+    cause("dead", 0);
+    network.run(random.nextInt(15, 40));
+    Member holder = network.nodes.get(1);
+    int victim = random.nextBoolean() ? 0 : 2;
+    String fault = List.of("deaf", "no VRRP").get(random.nextInt(2));
+
+    network.set("dead", 0, false);
+    network.run(victim == 0 ? random.nextInt(3) : 10);
+    cause(fault, victim);
+    int repair = random.nextInt(2, 60);
+    int restart = random.nextInt(120);
+    for (int round = 0; round < 100; round++) {
+      if (round == repair) {
+        network.set(fault, victim, false);
+      }
+      if (round == restart) {
+        network.nodes.get(random.nextInt(3)).restartAgent();
+      }
+      network.run(1);
+
+      assertThat(network.answering()).as("%s:%d, round %d", fault, victim, round).contains(1);
+      assertThat(network.nodes.stream().filter(node -> node.raised)).containsExactly(holder);
+    }
+    assertThat(network.answering()).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deaf", "firewall", "lossy"})
+  void demotionEndsTheRaise(String fault) {
+    Member holder = network.nodes.getFirst();
+    assertThat(holder.raised).isTrue();
+
+    cause(fault, 0);
+    for (int round = 0; round < 30; round++) {
+      network.run(1);
+
+      assertThat(holder.raised).isEqualTo(network.demoted().isEmpty());
+    }
+    assertThat(network.nodes.get(1).raised).isTrue();
+  }
+
+  @Test
+  void lastOfThreeTakesTheAddressButIsNotConfirmed() {
+    cause("dead", 0);
+    cause("dead", 1);
+    for (int round = 0; round < 60; round++) {
+      network.run(1);
+
+      assertThat(network.answering()).containsExactly(2);
+      assertThat(network.nodes.get(2).raised).isFalse();
+    }
+  }
+
   @Test
   void holderAnnouncesOnceWhenAPeerReturns() {
     cause("dead", 2);

@@ -55,6 +55,7 @@ final class SimulatedNetwork {
     final Map<Member, Map.Entry<Long, Witness>> told = new HashMap<>();
     Decision decision;
     boolean holds;
+    boolean raised;
     boolean dead;
     boolean withoutAgent;
     boolean firewalled;
@@ -77,6 +78,9 @@ final class SimulatedNetwork {
     boolean slow;
 
     boolean statusBlocked;
+
+    /** Its firewall drops only advertisements. */
+    boolean hearsNoVrrp;
 
     /** Its firewall refuses one handshake a second, and drops the rest. */
     boolean rejectsByIcmp;
@@ -109,6 +113,7 @@ final class SimulatedNetwork {
           Set.of(),
           Set.of(),
           Set.of(),
+          Set.of(),
           Map.of(),
           List.of(),
           false);
@@ -138,7 +143,9 @@ final class SimulatedNetwork {
     }
 
     private int priority() {
-      return decision.standing().isDemoted() ? number : 254 - number;
+      int own = raised ? Vrrp.RAISED_PRIORITY : 252 - number;
+      // Of two equal priorities, that of the higher address wins.
+      return 10 * (decision.standing().isDemoted() ? 1 : own) + number;
     }
 
     private void vrrp() {
@@ -152,12 +159,14 @@ final class SimulatedNetwork {
                   .filter(
                       other ->
                           other.holds
+                              && !hearsNoVrrp
                               && !other.paused
                               && other.decision.muted().isEmpty()
                               && other.delivery(this) > 0.3)
                   .noneMatch(other -> !before || other.priority() > priority());
       unheardRounds = unheard ? unheardRounds + 1 : 0;
       holds = unheard && (before || unheardRounds > patience);
+      raised &= holds;
       moves += holds && !before ? 1 : 0;
     }
 
@@ -215,8 +224,14 @@ final class SimulatedNetwork {
               told.values().stream().map(Map.Entry::getValue).toList(),
               isServed() ? Fitness.PROVEN : Fitness.FIT,
               millis - servedAt >= 4000,
-              new Role(true, held, contestedRounds >= 3 ? held : Set.of(), false));
+              new Role(
+                  true,
+                  held,
+                  contestedRounds >= 3 ? held : Set.of(),
+                  raised ? held : Set.of(),
+                  false));
       VrrpNetwork.of(config).forEach(network -> decision = judge.next(network, round));
+      raised = !decision.raised().isEmpty();
     }
   }
 
@@ -224,7 +239,7 @@ final class SimulatedNetwork {
     this.random = random;
     loss = new double[size][size];
     IntStream.range(0, size).forEach(number -> nodes.add(new Member(number)));
-    run(12);
+    run(15);
   }
 
   void lose(int node, double in, double out) {
@@ -241,6 +256,7 @@ final class SimulatedNetwork {
     switch (fault) {
       case "nothing" -> {}
       case "deaf" -> lose(number, share, 0);
+      case "no VRRP" -> node.hearsNoVrrp = on;
       case "mute" -> lose(number, 0, share);
       case "lossy" -> Stream.of(loss).forEach(row -> row[number] = 0.4 * share);
       case "slightly lossy" -> lose(number, 0.03 * share, 0.03 * share);

@@ -1,8 +1,11 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.dataplane.NodeHead;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.vrrp.dataplane.KeepalivedInstances;
 import dev.mainstay.operator.vrrp.plan.Timing;
@@ -40,7 +43,22 @@ public final class NodeTexts {
         NodeHead.of(
             plan, node, generation, timing.takeoverMillis(), KeepalivedInstances.LIFETIME_SECONDS),
         List.of(slot.healthPortA(), slot.healthPortB()),
-        KeepalivedInstances.of(plan.instances(), node, slot, timing),
+        KeepalivedInstances.of(plan.instances(), node, slot, timing).stream()
+            .map(vrrp -> holderRises(plan.spec(), vrrp) ? vrrp.rising() : vrrp)
+            .toList(),
         plan.spec().failover().detectsPartialFailures());
+  }
+
+  /**
+   * A standby node that stops hearing the holder takes the address too, and the lower priority
+   * gives way. So the holder gets the higher one, unless the spec says which node should have it.
+   * The agents confirm a holder with what they measure for partial failures.
+   */
+  private static boolean holderRises(ControlPlaneEndpointSpec spec, Vrrp vrrp) {
+    return spec.failover().detectsPartialFailures()
+        && vrrp.peers().size() >= 2
+        && !spec.failover().preempt()
+        && SpecValues.virtualIps(spec).stream()
+            .noneMatch(vip -> vip.address().equals(vrrp.address()) && vip.preferredNode() != null);
   }
 }

@@ -7,6 +7,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.config.NodeConfig;
+import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeTextsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', 3, true, 252",
+    "'', '', 2, false, 254",
+    "'', 'preempt: true', 3, false, 254",
+    "'', 'detectPartialFailures: false', 3, false, 254",
+    "'preferredNode: cp-1', '', 3, false, 254"
+  })
+  void holderRisesUnlessTheSpecChoosesOne(
+      String vip, String failover, int nodes, boolean rises, int priority) {
+    // Given
+    var spec =
+        Specs.of(
+            "virtualIPs: [{address: 192.0.2.100, %s}], failover: {%s}".formatted(vip, failover));
+    var plan = Plans.of(spec, Plans.instance(IpAddress.of("192.0.2.100"), 51, nodes, false));
+
+    // When
+    NodeConfig written = NodeTexts.config(plan, "cp-1", 1, plan.timing());
+
+    // Then
+    assertThat(written.vrrp().getFirst().rises()).isEqualTo(rises);
+    assertThat(written.vrrp().getFirst().priority()).isEqualTo(priority);
+    assertThat(NodeConfig.read(written.text()).vrrp()).isEqualTo(written.vrrp());
+  }
+
   @Test
   void advertisementIntervalIsAtMostHalvedInOneStep() {
     // Given

@@ -119,6 +119,7 @@ public record NodeConfig(
    * @param preemptDelaySeconds empty if the node takes the address from no other node
    * @param source this node's own address on the interface
    * @param peers source addresses of the other nodes; empty on a single node
+   * @param rises whether the agent may raise the priority while this node has the address
    */
   public record Vrrp(
       IpAddress address,
@@ -129,12 +130,56 @@ public record NodeConfig(
       OptionalInt preemptDelaySeconds,
       int intervalMillis,
       IpAddress source,
-      List<IpAddress> peers) {
+      List<IpAddress> peers,
+      boolean rises) {
     /** 255 is reserved for the address owner (RFC 5798). */
     public static final int TOP_PRIORITY = 254;
 
+    /** Above every standby node, and below the target of a switchover. */
+    public static final int RAISED_PRIORITY = TOP_PRIORITY - 1;
+
     public Vrrp {
       peers = List.copyOf(peers);
+    }
+
+    /** An instance that keeps its priority. */
+    public Vrrp(
+        IpAddress address,
+        String nic,
+        String label,
+        int routerId,
+        int priority,
+        OptionalInt preemptDelaySeconds,
+        int intervalMillis,
+        IpAddress source,
+        List<IpAddress> peers) {
+      this(
+          address,
+          nic,
+          label,
+          routerId,
+          priority,
+          preemptDelaySeconds,
+          intervalMillis,
+          source,
+          peers,
+          false);
+    }
+
+    /** The same for a node that {@link #rises}. As a standby it stays below a holder that has. */
+    public Vrrp rising() {
+      int standby = Math.min(priority, RAISED_PRIORITY - 1);
+      return new Vrrp(
+          address,
+          nic,
+          label,
+          routerId,
+          standby,
+          preemptDelaySeconds,
+          intervalMillis,
+          source,
+          peers,
+          true);
     }
 
     private Vrrp withPeers(List<IpAddress> more) {
@@ -148,7 +193,8 @@ public record NodeConfig(
           preemptDelaySeconds,
           intervalMillis,
           source,
-          all);
+          all,
+          rises);
     }
   }
 

@@ -155,7 +155,8 @@ final class NodeConfigReader {
         addresses(block.stream().filter(l -> l.word(1).equals("min_ttl")).map(l -> l.word(0)))
             // the peer of a single node
             .filter(peer -> !peer.inet().isLoopbackAddress() && !peer.inet().isMCNodeLocal())
-            .toList());
+            .toList(),
+        !setting(block, "raised_" + address).equals(Line.NONE));
   }
 
   private static Stream<Line> all(List<Line> lines, String kind) {

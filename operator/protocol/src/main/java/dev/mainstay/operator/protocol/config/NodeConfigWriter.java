@@ -48,6 +48,7 @@ final class NodeConfigWriter {
           .map(NodeConfig.Vrrp::source)
           .distinct()
           .forEach(source -> demotions.put(source, blocks.demotionFile(source)));
+      blocks.raises();
       config
           .vrrp()
           .forEach(

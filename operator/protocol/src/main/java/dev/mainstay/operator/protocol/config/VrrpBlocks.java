@@ -120,6 +120,25 @@ final class VrrpBlocks {
     return name;
   }
 
+  /** Writes the files whose 1 gives a holder a higher priority than every standby node has. */
+  void raises() {
+    for (Vrrp vrrp : instances) {
+      if (vrrp.rises()) {
+        // The weight 0 would mean FAULT. The target of a switchover has the top priority already.
+        int weight = Math.max(1, Vrrp.RAISED_PRIORITY - vrrp.priority());
+        trackFile(raiseFile(vrrp), raisePath(vrrp), joined(word("weight "), whole(weight)));
+      }
+    }
+  }
+
+  private static ConfigWord raiseFile(Vrrp vrrp) {
+    return joined(word("raised_"), address(vrrp.address()));
+  }
+
+  private static ConfigWord raisePath(Vrrp vrrp) {
+    return joined(word("raised-"), address(vrrp.address()));
+  }
+
   /** {@code path}: in /run/mainstay. */
   private void trackFile(ConfigWord name, ConfigWord path, ConfigWord weight) {
     file.block(
@@ -175,7 +194,14 @@ final class VrrpBlocks {
           track(
               word("track_file"),
               tracksSource(vrrp) ? sourceFile(vrrp.source()) : word(""),
-              trackFile);
+              trackFile,
+              vrrp.rises() ? raiseFile(vrrp) : word(""));
+          if (vrrp.rises()) {
+            // So the raise ends without the agent. Every way back to MASTER leads through BACKUP.
+            file.line(
+                word("notify_backup \"/usr/bin/truncate -c -s 0"),
+                joined(word("/run/mainstay/"), raisePath(vrrp), word("\"")));
+          }
         },
         word("vrrp_instance"),
         address(vrrp.address()));
