@@ -1499,6 +1499,30 @@ spec:
                 description: The state in one sentence.
                 maxLength: 1024
                 type: string
+              warnings:
+                description: Risks that change the status of no condition by themselves. See docs/reasons.md.
+                items:
+                  properties:
+                    message:
+                      description: "Human-readable explanation, and what to do."
+                      maxLength: 2048
+                      type: string
+                    reason:
+                      description: Machine-readable reason. See docs/reasons.md.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    subject:
+                      description: "The nodes, addresses, member or field that it is about."
+                      maxLength: 512
+                      type: string
+                  required:
+                  - message
+                  - reason
+                  - subject
+                  type: object
+                maxItems: 16
+                type: array
             type: object
         required:
         - spec

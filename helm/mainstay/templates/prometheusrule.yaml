@@ -387,6 +387,15 @@ groups:
       summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} needs manual intervention ({{ "{{ $labels.reason }}" }}).
       description: The operator cannot repair this by itself. The condition Stalled says what to change.
       runbook_url: {{ $docs }}/alerts.md#mainstayresourcestalled
+  # Other alerts report the excluded reasons. KeysChanged stays for as long as the backups do, and cannot be repaired.
+  - alert: MainstayWarning
+    expr: max by (kind, name, reason) (mainstay_warning{reason!~"HistoryShortened|KeysChanged|MemberBlocksJoin|ReconcileFailed|SlowMember"}) == 1
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: The {{ "{{ $labels.kind }}" }} {{ "{{ $labels.name }}" }} has a warning ({{ "{{ $labels.reason }}" }}).
+      description: A safeguard may not work when it is needed. status.warnings names the cause and the remedy.
+      runbook_url: {{ $docs }}/alerts.md#mainstaywarning
   - alert: MainstayResourcePaused
     expr: max by (kind, name, reason) (mainstay_condition{type="Paused",status="True"}) == 1
     for: 720m

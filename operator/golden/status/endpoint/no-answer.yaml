@@ -147,3 +147,4 @@ conditions:
     \ to compare them."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
+warnings: []

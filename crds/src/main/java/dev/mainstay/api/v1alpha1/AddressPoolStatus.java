@@ -37,11 +37,62 @@ public record AddressPoolStatus(
         @Nullable List<SpeakerStatus> nodes,
     @Size(max = 16) @JsonPropertyDescription("Conditions of the pool. See docs/services.md.")
         @Nullable List<Condition> conditions,
-    @JsonPropertyDescription("The observation that this status is based on.")
-        @Nullable Probe probe) {
+    @JsonPropertyDescription("The observation that this status is based on.") @Nullable Probe probe,
+    @Size(max = 16)
+        @JsonPropertyDescription(
+            "Risks that change the status of no condition by themselves. See docs/reasons.md.")
+        @Nullable List<Warning> warnings) {
+  /** Without warnings. */
+  public AddressPoolStatus(
+      @Nullable Long observedGeneration,
+      @Nullable Integer used,
+      @Nullable Integer free,
+      @Nullable String readyNodes,
+      @Nullable Integer statusPort,
+      @Nullable List<AddressStatus> addresses,
+      @Nullable List<SpeakerStatus> nodes,
+      @Nullable List<Condition> conditions,
+      @Nullable Probe probe) {
+    this(
+        observedGeneration,
+        used,
+        free,
+        readyNodes,
+        statusPort,
+        addresses,
+        nodes,
+        conditions,
+        probe,
+        null);
+  }
+
+  /** Returns a copy with these warnings. */
+  public AddressPoolStatus withWarnings(@Nullable List<Warning> all) {
+    return new AddressPoolStatus(
+        observedGeneration,
+        used,
+        free,
+        readyNodes,
+        statusPort,
+        addresses,
+        nodes,
+        conditions,
+        probe,
+        all);
+  }
+
   public AddressPoolStatus with(@Nullable Probe time) {
     return new AddressPoolStatus(
-        observedGeneration, used, free, readyNodes, statusPort, addresses, nodes, conditions, time);
+        observedGeneration,
+        used,
+        free,
+        readyNodes,
+        statusPort,
+        addresses,
+        nodes,
+        conditions,
+        time,
+        warnings);
   }
 
   /** One address in use. */

@@ -48,8 +48,11 @@ public record ControlPlaneEndpointStatus(
         @Nullable SwitchoverStatus switchover,
     @Size(max = 16) @JsonPropertyDescription("Conditions of the endpoint. See docs/conditions.md.")
         @Nullable List<Condition> conditions,
-    @JsonPropertyDescription("The observation that this status is based on.")
-        @Nullable Probe probe) {
+    @JsonPropertyDescription("The observation that this status is based on.") @Nullable Probe probe,
+    @Size(max = 16)
+        @JsonPropertyDescription(
+            "Risks that change the status of no condition by themselves. See docs/reasons.md.")
+        @Nullable List<Warning> warnings) {
 
   /** A status without the time of its observation. */
   public ControlPlaneEndpointStatus(
@@ -79,6 +82,54 @@ public record ControlPlaneEndpointStatus(
         null);
   }
 
+  /** Without warnings. */
+  public ControlPlaneEndpointStatus(
+      @Nullable Long observedGeneration,
+      @Nullable String endpoint,
+      @Nullable String holder,
+      @Nullable String readyNodes,
+      @Nullable String backends,
+      @Nullable List<VirtualIPStatus> virtualIPs,
+      @Nullable List<NodeStatus> nodes,
+      @Nullable Ports ports,
+      @Nullable FailoverStatus failover,
+      @Nullable SwitchoverStatus switchover,
+      @Nullable List<Condition> conditions,
+      @Nullable Probe probe) {
+    this(
+        observedGeneration,
+        endpoint,
+        holder,
+        readyNodes,
+        backends,
+        virtualIPs,
+        nodes,
+        ports,
+        failover,
+        switchover,
+        conditions,
+        probe,
+        null);
+  }
+
+  /** Returns a copy with these warnings. */
+  public ControlPlaneEndpointStatus withWarnings(@Nullable List<Warning> all) {
+    return new ControlPlaneEndpointStatus(
+        observedGeneration,
+        endpoint,
+        holder,
+        readyNodes,
+        backends,
+        virtualIPs,
+        nodes,
+        ports,
+        failover,
+        switchover,
+        conditions,
+        probe,
+        all);
+  }
+
   /** Returns a copy with these conditions and this time of observation. */
   public ControlPlaneEndpointStatus with(@Nullable List<Condition> others, @Nullable Probe time) {
     return new ControlPlaneEndpointStatus(
@@ -93,7 +144,8 @@ public record ControlPlaneEndpointStatus(
         failover,
         switchover,
         others,
-        time);
+        time,
+        warnings);
   }
 
   /** When the operator last checked what the status says. */

@@ -76,7 +76,11 @@ public record EtcdTopologyStatus(
     @JsonPropertyDescription("Backup status; only with spec.backup.") @Nullable BackupStatus backup,
     @JsonPropertyDescription(
             "Repairs that the operator has run; only with spec.actions.mode Repair.")
-        @Nullable RepairStatus repairs) {
+        @Nullable RepairStatus repairs,
+    @Size(max = 16)
+        @JsonPropertyDescription(
+            "Risks that change the status of no condition by themselves. See docs/reasons.md.")
+        @Nullable List<Warning> warnings) {
 
   /** Without backups. */
   public EtcdTopologyStatus(
@@ -164,6 +168,78 @@ public record EtcdTopologyStatus(
         null);
   }
 
+  /** Without warnings. */
+  public EtcdTopologyStatus(
+      @Nullable Long observedGeneration,
+      @Nullable State state,
+      @Nullable String summary,
+      @Nullable String quorumText,
+      @Nullable String clusterId,
+      @Nullable String etcdVersion,
+      @Nullable QuorumStatus quorum,
+      @Nullable LeaderStatus leader,
+      @Nullable List<MemberStatus> members,
+      @Nullable List<FailureDomain> failureDomains,
+      @Nullable List<OrphanMember> orphanMembers,
+      @Nullable List<String> nodesWithoutMember,
+      @Nullable Disruption disruption,
+      @Nullable Probe probe,
+      @Nullable List<Transition> history,
+      @Nullable List<Condition> conditions,
+      @Nullable List<PlannedAction> plannedActions,
+      @Nullable RecoveryPlan recoveryPlan,
+      @Nullable BackupStatus backup,
+      @Nullable RepairStatus repairs) {
+    this(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        null);
+  }
+
+  /** Returns a copy with these warnings. */
+  public EtcdTopologyStatus withWarnings(@Nullable List<Warning> all) {
+    return new EtcdTopologyStatus(
+        observedGeneration,
+        state,
+        summary,
+        quorumText,
+        clusterId,
+        etcdVersion,
+        quorum,
+        leader,
+        members,
+        failureDomains,
+        orphanMembers,
+        nodesWithoutMember,
+        disruption,
+        probe,
+        history,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        all);
+  }
+
   /** Returns a copy with these repairs. */
   public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
     return with(disruption, conditions, plannedActions, recoveryPlan, backup, done);
@@ -218,7 +294,8 @@ public record EtcdTopologyStatus(
         plannedActions,
         recoveryPlan,
         backup,
-        repairs);
+        repairs,
+        warnings);
   }
 
   /**
@@ -246,7 +323,8 @@ public record EtcdTopologyStatus(
         plannedActions,
         recoveryPlan,
         backup,
-        repairs);
+        repairs,
+        warnings);
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */

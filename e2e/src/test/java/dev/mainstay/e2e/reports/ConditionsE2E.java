@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.support.SharedCluster;
@@ -99,6 +100,56 @@ class ConditionsE2E {
       patchDefinition("\"op\": \"add\", \"value\": " + schema);
       mainstay.change("{\"paused\": false}");
     }
+  }
+
+  @Test
+  @Order(4)
+  void blockedHandshakesAreAWarningUntilTheRuleIsAdded() {
+    String nodes =
+        String.join(", ", cluster.controlPlaneNodes().stream().map(LabNode::address).toList());
+    String between =
+        "iifname eth0 ip saddr { %1$s } ip daddr { %1$s } tcp dport %2$d"
+            .formatted(nodes, Mainstay.PORT);
+    awaitWarning(false);
+    try {
+      // When
+      nft(
+          """
+          add table ip blocked
+          add chain ip blocked in { type filter hook input priority 0; }
+          add rule ip blocked in %s ct state new drop
+          """
+              .formatted(between));
+
+      // Then
+      awaitWarning(true);
+
+      // When
+      nft("insert rule ip blocked in %s accept".formatted(between));
+
+      // Then
+      awaitWarning(false);
+    } finally {
+      nft("delete table ip blocked");
+    }
+  }
+
+  private void awaitWarning(boolean shown) {
+    LabNode node = cluster.controlPlaneNodes().getFirst();
+    String metric =
+        "mainstay_warning{kind=\"ControlPlaneEndpoint\",name=\"main\",reason=\"HandshakesBlocked\"}";
+    var _ =
+        Waiting.untilSeen(
+            "list, metric and page have the warning: " + shown,
+            LIMIT,
+            Duration.ofSeconds(1),
+            () ->
+                List.of(
+                    Objects.requireNonNull(mainstay.endpoint().getStatus().warnings()).stream()
+                        .anyMatch(one -> one.reason().equals("HandshakesBlocked")),
+                    mainstay.replicas().page(node, "/metrics").contains(metric),
+                    mainstay.replicas().page(node, "/").contains("main, HandshakesBlocked: ")),
+            seen -> !seen.contains(!shown));
   }
 
   private void await(String type, String status, String message) {

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.config.MalformedEndpoints;
 import dev.mainstay.operator.etcd.drain.io.DrainGuard;
@@ -12,7 +13,6 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.etcd.report.StatusFactory;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
@@ -28,6 +28,7 @@ import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Timestamps;
+import dev.mainstay.operator.status.Warnings;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -81,7 +82,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final Clock clock;
   private final Pace pace;
   private final StatusWriter statuses = new StatusWriter();
-  private final Map<String, ReadyNote> failedSteps = new ConcurrentHashMap<>();
+  private final Map<String, Warning> failedSteps = new ConcurrentHashMap<>();
 
   /**
    * Names that failed after their last status. JOSDK counts no attempts while new events arrive.
@@ -164,7 +165,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
       failedSteps.remove(name);
     } catch (RuntimeException e) {
       String cause = Excerpt.cut(RootCause.of(e), 512);
-      failedSteps.put(name, new ReadyNote(EtcdReason.RECONCILE_FAILED, STEP_FAILED, cause));
+      failedSteps.put(
+          name, Warnings.of(EtcdReason.RECONCILE_FAILED, "", STEP_FAILED + " " + cause));
       throw e;
     }
   }
@@ -193,7 +195,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     var recovery = recoveryFiles.plan(seen.map(s -> s.view().latest().nodes()).orElse(List.of()));
     status = factory.withBackups(status, backup.status(), topology.getMetadata().getGeneration());
     var steps = List.of(drain, repair, backup, recovery, Step.warning(failedSteps.get(name)));
-    return Plan.of(status.withRepairs(repair.status()), List.copyOf(steps));
+    List<Warning> ofBackups =
+        backup.status() == null ? List.of() : backup.status().conditions().warnings();
+    return Plan.of(status.withRepairs(repair.status()), List.copyOf(steps), ofBackups);
   }
 
   private EtcdTopologyStatus status(

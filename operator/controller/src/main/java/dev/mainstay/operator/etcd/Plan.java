@@ -3,11 +3,14 @@ package dev.mainstay.operator.etcd;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.etcd.report.History;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.EventRecorder;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +18,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The status that one reconcile writes, and the steps that follow it. */
-record Plan(EtcdTopologyStatus status, List<ReadyNote> notes, List<Step<?>> steps) {
-  static Plan of(EtcdTopologyStatus status, List<Step<?>> steps) {
-    List<ReadyNote> notes = steps.stream().flatMap(step -> step.notes().stream()).toList();
-    EtcdTopologyStatus noted = status;
-    for (ReadyNote note : notes) {
-      noted = note.addTo(noted);
-    }
-    return new Plan(noted, notes, steps);
+record Plan(EtcdTopologyStatus status, List<Step<?>> steps) {
+  /** {@code others}: warnings that are already in the message of another condition than Ready. */
+  static Plan of(EtcdTopologyStatus status, List<Step<?>> steps, List<Warning> others) {
+    String suffix = Warnings.suffix(warnings(steps).toList());
+    return new Plan(
+        status
+            .withBackup(
+                status.backup(), Warnings.append(status.conditions(), ConditionType.READY, suffix))
+            .withWarnings(Warnings.listed(Stream.concat(warnings(steps), others.stream()))),
+        steps);
+  }
+
+  private static Stream<Warning> warnings(List<Step<?>> steps) {
+    return steps.stream().flatMap(step -> step.warnings().stream());
   }
 
   /** Whether more has changed than the readings that change in every round. */
@@ -54,8 +63,11 @@ record Plan(EtcdTopologyStatus status, List<ReadyNote> notes, List<Step<?>> step
       String message = "etcd is %s, was %s: %s".formatted(t.to(), t.from(), t.reason());
       events.record(t.to().compareTo(t.from()) < 0, topology, Conditions.reason(t.to()), message);
     }
-    notes.stream()
-        .filter(note -> !ReadyNote.has(topology.getStatus(), note.subject()))
-        .forEach(note -> events.warning(topology, note.reason(), note.text()));
+    EtcdTopologyStatus before = topology.getStatus();
+    warnings(steps)
+        .filter(one -> before == null || !Warnings.has(before.warnings(), before.conditions(), one))
+        .forEach(
+            one ->
+                events.warning(topology, EtcdReason.of(one.reason()).orElseThrow(), one.message()));
   }
 }

@@ -15,6 +15,7 @@ import dev.mainstay.operator.runtime.pages.HttpPages;
 import dev.mainstay.operator.runtime.pages.Readiness;
 import dev.mainstay.operator.runtime.pages.ReplicaMetrics;
 import dev.mainstay.operator.runtime.pages.ReplicaReports;
+import dev.mainstay.operator.runtime.pages.ResourceWarning;
 import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.web.HtmlPage;
 import java.io.IOException;
@@ -43,6 +44,7 @@ record ReplicaPages(
             probes.knownPools,
             now -> new CertificateReport(probes.certificateDates(), settings.layout(), now),
             probes.components::health,
+            this::warnings,
             () -> session.get() != null,
             this::leading);
     return new HttpPages(
@@ -83,6 +85,14 @@ record ReplicaPages(
             reports::status,
             () -> reports.page().text(),
             () -> HtmlPage.of(reports.page().view()));
+  }
+
+  private List<ResourceWarning> warnings() {
+    Session open = session.get();
+    return open == null
+        ? List.of()
+        : ResourceWarning.all(
+            open.informers().endpoints(), open.informers().topologies(), probes.knownPools.all());
   }
 
   private boolean leading() {

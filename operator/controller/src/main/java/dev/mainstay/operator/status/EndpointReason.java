@@ -104,6 +104,11 @@ public enum EndpointReason implements Reason {
   RECONCILE_FAILED("ReconcileFailed"),
   NO_OPERATOR_LEADS("NoOperatorLeads"),
   SPEC_UNREADABLE("SpecUnreadable"),
+  // Warnings.
+  HANDSHAKES_BLOCKED("HandshakesBlocked"),
+  TRACK_FILES_UNREAD("TrackFilesUnread"),
+  SOURCE_ADDRESS_LOST("SourceAddressLost"),
+
   // Reasons of Events, and causes of failovers.
   FAILOVER("Failover"),
   SWITCHOVER("Switchover"),

@@ -1,5 +1,8 @@
 package dev.mainstay.operator.status;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * Reasons in the conditions and Events of an EtcdTopology. The names are API and must not change.
  */
@@ -104,7 +107,8 @@ public enum EtcdReason implements Reason {
   DATA_DIFFERS("DataDiffers"),
   MEMBERS_DIFFER("MembersDiffer"),
   KEYS_CHANGED("KeysChanged"),
-  // Only an Event.
+  BACKUP_UNREACHABLE("BackupUnreachable"),
+  // Warnings and Events.
   RECOVERY_FILE_NOT_WRITTEN("RecoveryFileNotWritten"),
   REPAIRED("Repaired"),
   REPAIR_FAILED("RepairFailed"),
@@ -126,6 +130,10 @@ public enum EtcdReason implements Reason {
 
   EtcdReason(String text) {
     this.text = text;
+  }
+
+  public static Optional<EtcdReason> of(String text) {
+    return Stream.of(values()).filter(reason -> reason.text.equals(text)).findFirst();
   }
 
   @Override

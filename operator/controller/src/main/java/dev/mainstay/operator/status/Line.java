@@ -4,6 +4,11 @@ package dev.mainstay.operator.status;
 public record Line(Truth truth, Reason reason, String message) {
   public static final String NO_REPORTS = "No node has reported its status recently.";
 
+  /** The same with a text after its message. */
+  public Line append(String suffix) {
+    return new Line(truth, reason, message + suffix);
+  }
+
   /** For a condition of a ControlPlaneEndpoint that was not observed yet. */
   public static Line unknown(String message) {
     return new Line(Truth.UNKNOWN, EndpointReason.NOT_OBSERVED, message);

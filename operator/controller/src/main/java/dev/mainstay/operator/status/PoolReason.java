@@ -42,6 +42,9 @@ public enum PoolReason implements Reason {
   PORT_RESERVED("PortReserved"),
   TRAFFIC_POLICY("TrafficPolicy"),
   NO_READY_POD("NoReadyPod"),
+  // A warning.
+  NODE_LACKS_IPV6("NodeLacksIPv6"),
+
   // Only Events.
   NODE_REPLACED("NodeReplaced"),
   PARTIAL_FAILURE("PartialFailure"),

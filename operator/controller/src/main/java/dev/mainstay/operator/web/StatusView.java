@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * What the browser shows, in the order of the page. Pure.
  *
  * @param seenFrom sentence with the node of this replica and the time
- * @param warning of certificates that expire and components that are down; empty if there is none
+ * @param warning of certificates that expire, components that are down, and the resources; empty if
+ *     there is none
  * @param nodes every control-plane node that is known, by name
  * @param mayGoDown which nodes may be taken down now, and why not the others
  * @param services the addresses of the pools that are in use

@@ -10,6 +10,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
@@ -84,11 +85,14 @@ class AlertMetricsTest {
     }
     var used = new TreeSet<String>();
     for (String line : lines) {
-      // Its labels are texts of conditions.
+      // Their labels are texts of the status.
       METRIC
           .matcher(line)
           .results()
-          .forEach(m -> used.add(m.group(1).equals("mainstay_condition") ? m.group(1) : m.group()));
+          .forEach(
+              m ->
+                  used.add(
+                      m.group(1).matches("mainstay_(condition|warning)") ? m.group(1) : m.group()));
     }
 
     // When
@@ -202,7 +206,9 @@ class AlertMetricsTest {
     endpoint.setMetadata(new ObjectMetaBuilder().withName("main").build());
     var ready = new Condition("Ready", "True", "RolledOut", "", 1, "2026-01-01T00:00:00Z");
     var probe = new ControlPlaneEndpointStatus.Probe("2026-01-01T00:00:00Z");
-    endpoint.setStatus(EndpointSamples.status(null).with(List.of(ready), probe));
+    var warnings = List.of(new Warning("Why", "cp-1", ""), new Warning("Why", "cp-2", ""));
+    endpoint.setStatus(
+        EndpointSamples.status(null).with(List.of(ready), probe).withWarnings(warnings));
     return endpoint;
   }
 

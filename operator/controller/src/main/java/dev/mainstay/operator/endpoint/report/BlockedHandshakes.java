@@ -1,10 +1,13 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Warnings;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -13,11 +16,11 @@ final class BlockedHandshakes {
   private BlockedHandshakes() {}
 
   /**
-   * Only the message changes, because clients are served and a failover works.
+   * Only a warning, because clients are served and a failover works.
    *
    * @param reports of the nodes without a partial failure
    */
-  static Line explain(Line line, Collection<NodeReport> reports, int port) {
+  static Optional<Warning> check(Collection<NodeReport> reports, int port) {
     Set<IpAddress> blocked =
         reports.stream()
             .flatMap(report -> report.blockedPeers().stream())
@@ -33,12 +36,13 @@ final class BlockedHandshakes {
             .map(IpAddress::toString)
             .collect(Collectors.joining(", "));
     return addresses.isEmpty()
-        ? line
-        : new Line(
-            line.truth(),
-            line.reason(),
-            ("%s Partial failures may go unnoticed, because the agents' handshakes are blocked."
-                    + " Allow TCP port %d from the control-plane nodes to %s: docs/ports.md.")
-                .formatted(line.message(), port, addresses));
+        ? Optional.empty()
+        : Optional.of(
+            Warnings.of(
+                EndpointReason.HANDSHAKES_BLOCKED,
+                addresses,
+                ("Partial failures may go unnoticed, because the agents' handshakes are blocked."
+                        + " Allow TCP port %d from the control-plane nodes to %s: docs/ports.md.")
+                    .formatted(port, addresses)));
   }
 }

@@ -17,6 +17,7 @@ import static dev.mainstay.operator.status.ConditionType.SERVICE_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.STALLED;
 import static dev.mainstay.operator.status.ConditionType.TOKENS_ACCEPTED;
 
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
@@ -33,6 +34,7 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.TokenAnswer;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.Step;
 import java.time.Duration;
@@ -79,8 +81,13 @@ final class Conditions {
    */
   record Doubts(Duration holder, Duration unanswered, Duration oneSided, Duration forbidden) {}
 
-  static void put(ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts) {
+  static void put(
+      ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts, List<Warning> warnings) {
     EndpointPlan plan = outcome.plan();
+    // Released messages end with these warnings. A new one is only listed.
+    String lost = Warnings.suffix(warnings, EndpointReason.SOURCE_ADDRESS_LOST);
+    String blocked = Warnings.suffix(warnings, EndpointReason.HANDSHAKES_BLOCKED);
+    String unread = Warnings.suffix(warnings, EndpointReason.TRACK_FILES_UNREAD);
     boolean routed = snapshot.spec().routed();
     Line answering = routed ? Announcement.available(snapshot) : available(snapshot, plan, doubts);
     Line available =
@@ -90,7 +97,7 @@ final class Conditions {
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
                 snapshot.holders().ports(),
                 was(snapshot, AVAILABLE))
-            : LostAddresses.explain(answering, snapshot, plan);
+            : answering.append(lost);
     var limits =
         new ConnectionLimits(snapshot.reports(), snapshot.spec().loadBalancer().maxConnections());
     available = limits.available(available);
@@ -99,16 +106,12 @@ final class Conditions {
         set,
         AVAILABLE,
         available.truth() == Truth.TRUE ? available : BrokenNodes.mention(available, broken));
-    Line tolerant =
-        LostAddresses.explain(
-            FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)), snapshot, plan);
+    Line tolerant = FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)).append(lost);
     tolerant =
         tolerant.truth() == Truth.TRUE
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
-    tolerant = BlockedHandshakes.explain(tolerant, snapshot.healthyReports().values(), plan.port());
-    tolerant = limits.faultTolerant(tolerant);
-    put(set, FAULT_TOLERANT, UnreadTrackFiles.explain(tolerant, snapshot.reports()));
+    put(set, FAULT_TOLERANT, limits.faultTolerant(tolerant.append(blocked)).append(unread));
     Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan, doubts.forbidden()));

@@ -1,20 +1,22 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.Ipv6Advice;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Warnings;
 import java.util.List;
+import java.util.Optional;
 
 /** Names the nodes that have lost the IPv6 address from which they send VRRP. Pure. */
 final class LostAddresses {
 
   private LostAddresses() {}
 
-  /** The same condition, with the cause and the remedy if there are such nodes. */
-  static Line explain(Line line, Snapshot snapshot, EndpointPlan plan) {
+  static Optional<Warning> check(Snapshot snapshot, EndpointPlan plan) {
     Connectivity links = Connectivity.of(snapshot, plan);
     List<String> lost =
         plan.instances().stream()
@@ -28,11 +30,12 @@ final class LostAddresses {
             .sorted()
             .toList();
     return lost.isEmpty()
-        ? line
-        : new Line(
-            line.truth(),
-            line.reason(),
-            "%s Node %s, and can hold no IPv6 virtual IP there. %s. A duplicate address does not count."
-                .formatted(line.message(), String.join("; node ", lost), Ipv6Advice.LOST));
+        ? Optional.empty()
+        : Optional.of(
+            Warnings.of(
+                EndpointReason.SOURCE_ADDRESS_LOST,
+                String.join("; ", lost),
+                "Node %s, and can hold no IPv6 virtual IP there. %s. A duplicate address does not count."
+                    .formatted(String.join("; node ", lost), Ipv6Advice.LOST)));
   }
 }

@@ -42,7 +42,7 @@ public final class Reporter {
   private final Clock clock;
   private final Provider.OfNode providers;
 
-  private record Warning(String reason, Instant at) {}
+  private record SentEvent(String reason, Instant at) {}
 
   /** What was reported about one endpoint, and for how long its faults have lasted. */
   public static final class ReportMemory {
@@ -65,7 +65,7 @@ public final class Reporter {
     private @Nullable ControlPlaneEndpointStatus reported;
 
     /** The last warning of an expiry; null while no certificate has to be renewed. */
-    private @Nullable Warning certificateWarning;
+    private @Nullable SentEvent certificateWarning;
 
     public ReportMemory(LongSupplier nanos, Timer holderInDoubt, PlannedMoves plannedMoves) {
       this.plannedMoves = plannedMoves;
@@ -140,13 +140,13 @@ public final class Reporter {
       Snapshot snapshot, ReportMemory memory, ControlPlaneEndpointStatus status) {
     Condition due =
         conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
-    Warning last = memory.certificateWarning;
+    SentEvent last = memory.certificateWarning;
     if (due == null || snapshot.findings().dates().pending()) {
       memory.certificateWarning = null;
     } else if (last == null
         || !last.reason().equals(due.reason())
         || Duration.between(last.at(), snapshot.now()).abs().compareTo(WARN_AGAIN) >= 0) {
-      memory.certificateWarning = new Warning(due.reason(), snapshot.now());
+      memory.certificateWarning = new SentEvent(due.reason(), snapshot.now());
       EventTexts.Item item = EventTexts.item(due);
       events.warning(snapshot.endpoint(), item.reason(), item.text());
     }

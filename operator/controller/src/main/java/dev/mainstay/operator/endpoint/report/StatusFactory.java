@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.NodeStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Ports;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Role;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.NodeSight;
@@ -63,7 +64,8 @@ final class StatusFactory {
             before == null || before.conditions() == null ? List.of() : before.conditions(),
             snapshot.generation(),
             Clock.fixed(snapshot.now(), ZoneOffset.UTC));
-    Conditions.put(conditions, snapshot, outcome, doubts);
+    List<Warning> warnings = EndpointWarnings.of(snapshot, plan);
+    Conditions.put(conditions, snapshot, outcome, doubts, warnings);
     var slot = new PortSlot(plan.slot());
     IpAddress first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
     return new ControlPlaneEndpointStatus(
@@ -77,7 +79,9 @@ final class StatusFactory {
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
-        conditions.toList());
+        conditions.toList(),
+        null,
+        warnings);
   }
 
   private static @Nullable String holder(VirtualIPStatus address) {

@@ -7,14 +7,17 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The two conditions about backups. A resource without spec.backup has neither. */
-public record BackupConditions(Line current, Line restorable) {
+public record BackupConditions(Line current, Line restorable, List<Warning> warnings) {
   private static final Duration GRACE = Duration.ofMinutes(10);
   private static final Duration PROOF_LASTS = Duration.ofDays(1);
   private static final List<EtcdReason> OF_THE_PROOF =
@@ -65,18 +68,40 @@ public record BackupConditions(Line current, Line restorable) {
 
   private static Optional<BackupConditions> refused(Truth truth, EtcdReason reason, String why) {
     return Optional.of(
-        new BackupConditions(new Line(truth, reason, why), new Line(Truth.UNKNOWN, reason, why)));
+        new BackupConditions(
+            new Line(truth, reason, why), new Line(Truth.UNKNOWN, reason, why), List.of()));
   }
 
   /** The messages have no ages, so that they stay the same while nothing happens. */
   public static BackupConditions of(BackupPlanner plan) {
-    String unreachable = unreachable(plan);
-    List<String> nodes = NodeProblem.shortened(plan.status());
-    String shortened = nodes.isEmpty() ? "" : " " + NodeProblem.shortenedMessage(nodes);
-    String keys = (" " + ChangedKeys.message(plan.status())).stripTrailing();
+    List<Warning> warnings = warnings(plan);
+    String ofCurrent =
+        Warnings.suffix(warnings, EtcdReason.BACKUP_UNREACHABLE, EtcdReason.HISTORY_SHORTENED);
+    String ofRestorable =
+        Warnings.suffix(warnings, EtcdReason.BACKUP_UNREACHABLE, EtcdReason.KEYS_CHANGED);
     return new BackupConditions(
-        append(current(plan), unreachable + shortened + plan.extra().note(plan.now())),
-        append(restorable(plan.status(), plan.now()), unreachable + keys));
+        append(current(plan), ofCurrent + plan.extra().note(plan.now())),
+        append(restorable(plan.status(), plan.now()), ofRestorable),
+        warnings);
+  }
+
+  private static List<Warning> warnings(BackupPlanner plan) {
+    List<Warning> warnings = new ArrayList<>();
+    ExtraBackup.unreachable(plan.status(), plan.cluster())
+        .ifPresent(last -> warnings.add(unreachable(plan, last)));
+    List<String> nodes = NodeProblem.shortened(plan.status());
+    if (!nodes.isEmpty()) {
+      warnings.add(
+          Warnings.of(
+              EtcdReason.HISTORY_SHORTENED,
+              String.join(", ", nodes),
+              NodeProblem.shortenedMessage(nodes)));
+    }
+    String keys = ChangedKeys.message(plan.status());
+    if (!keys.isEmpty()) {
+      warnings.add(Warnings.of(EtcdReason.KEYS_CHANGED, "status.backup.nodes", keys));
+    }
+    return warnings;
   }
 
   private static Line append(Line line, String notes) {
@@ -84,11 +109,7 @@ public record BackupConditions(Line current, Line restorable) {
     return new Line(line.truth(), line.reason(), start + notes);
   }
 
-  private static String unreachable(BackupPlanner plan) {
-    Backup last = ExtraBackup.unreachable(plan.status(), plan.cluster()).orElse(null);
-    if (last == null) {
-      return "";
-    }
+  private static Warning unreachable(BackupPlanner plan, Backup last) {
     String other =
         plan.status().nodes().stream()
             .filter(node -> plan.cluster().ready().contains(node.name()))
@@ -99,8 +120,11 @@ public record BackupConditions(Line current, Line restorable) {
                     "The newest backup on a ready node is from %s, on node %s."
                         .formatted(b.time(), b.node()))
             .orElse("No ready node has one.");
-    return " The newest backup cannot be reached: node %s is not ready, and there is no off-site copy. %s"
-        .formatted(last.node(), other);
+    return Warnings.of(
+        EtcdReason.BACKUP_UNREACHABLE,
+        last.node(),
+        "The newest backup cannot be reached: node %s is not ready, and there is no off-site copy. %s"
+            .formatted(last.node(), other));
   }
 
   private static Line current(BackupPlanner plan) {
@@ -192,9 +216,6 @@ public record BackupConditions(Line current, Line restorable) {
 
   /** The reason of a failure in the status. */
   public static EtcdReason reason(Failure failure) {
-    return Stream.of(EtcdReason.values())
-        .filter(r -> r.text().equals(failure.reason()))
-        .findFirst()
-        .orElse(EtcdReason.SAVE_FAILED);
+    return EtcdReason.of(failure.reason()).orElse(EtcdReason.SAVE_FAILED);
   }
 }

@@ -1,13 +1,14 @@
 package dev.mainstay.operator.etcd.repair;
 
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
+import dev.mainstay.operator.status.Warnings;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,11 +26,11 @@ record LostMember(RepairFacts facts, Finding member) {
         .toList();
   }
 
-  /** The resource's own text serves a replica that started after the new Node appeared. */
+  /** The resource's own warning serves a replica that started after the new Node appeared. */
   private boolean nodeGone() {
     return consented()
         || facts.memory().absences().of(member).nodeLost()
-        || facts.noted().test(subject());
+        || facts.warned().test(warning(""));
   }
 
   private boolean consented() {
@@ -61,7 +62,7 @@ record LostMember(RepairFacts facts, Finding member) {
         .formatted(name());
   }
 
-  ReadyNote note() {
+  Warning warning() {
     // The last round of probes may be older than the deletion.
     String earlyJoin =
         member.node() == null || RepairFacts.DELETED.equals(facts.nodeUids().get(member.node()))
@@ -69,10 +70,7 @@ record LostMember(RepairFacts facts, Finding member) {
             : "The new Node %s has its name or address, and can make it look alive. If that is a new machine, run kubeadm reset there, delete that Node, wait for the removal, and join again."
                 .formatted(member.node());
     boolean kubeadm = facts.seen().targets().layout() == Layout.KUBEADM;
-    return new ReadyNote(
-        EtcdReason.MEMBER_BLOCKS_JOIN,
-        subject(),
-        removal() + (kubeadm ? " " + earlyJoin : "") + " See docs/replace-node.md.");
+    return warning(removal() + (kubeadm ? " " + earlyJoin : "") + " See docs/replace-node.md.");
   }
 
   private String removal() {
@@ -99,9 +97,12 @@ record LostMember(RepairFacts facts, Finding member) {
         : "Mainstay removes only a kubeadm member whose Node it saw, and then saw deleted, in the mode Repair. ";
   }
 
-  private String subject() {
-    return "Member %s has lost its Node, and will block the join of a control-plane node."
-        .formatted(name());
+  private Warning warning(String advice) {
+    return Warnings.of(
+        EtcdReason.MEMBER_BLOCKS_JOIN,
+        name(),
+        "Member %s has lost its Node, and will block the join of a control-plane node. %s"
+            .formatted(name(), advice));
   }
 
   private String name() {

@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.repair;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.MemberNode;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Finding;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeUids by name, as just read from the API server: {@link #DELETED} for a Node that does
  *     not exist, and no entry if the read failed
  * @param guard null without the drain guard
- * @param noted tells whether the resource's status already has a text
+ * @param warned tells whether the resource's status already has a warning
  * @param callError how the request of the running repair failed; empty if that is not known
  */
 public record RepairFacts(
@@ -37,7 +38,7 @@ public record RepairFacts(
     RepairStatus before,
     Map<String, String> nodeUids,
     @Nullable GuardStatus guard,
-    Predicate<String> noted,
+    Predicate<Warning> warned,
     String callError) {
   public static final String DELETED = "";
 

@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.repair;
 
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
-import dev.mainstay.operator.etcd.step.ReadyNote;
+import dev.mainstay.api.v1alpha1.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param status to be written first
  * @param call to be sent after that; null if there is none
  * @param ended the repairs whose result this decision has found
- * @param notes what the resource says about members that block a join, or are slow
+ * @param warnings what the resource says about members that block a join, or are slow
  * @param soon whether the next rounds may change the decision without changing the status
  */
 public record RepairPlan(
     RepairStatus status,
     @Nullable Call call,
     List<Repair> ended,
-    List<ReadyNote> notes,
+    List<Warning> warnings,
     boolean soon) {
 
   /**

@@ -65,7 +65,8 @@ public final class RepairPlanner {
         status(ended, call),
         call,
         ended,
-        Stream.concat(lost.stream().map(LostMember::note), slow.note(facts).stream()).toList(),
+        Stream.concat(lost.stream().map(LostMember::warning), slow.warning(facts).stream())
+            .toList(),
         call != null
             || !running.isEmpty()
             || lost.stream().anyMatch(m -> facts.memory().absences().of(m.member()).endsSoon()));

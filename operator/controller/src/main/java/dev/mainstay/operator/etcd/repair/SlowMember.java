@@ -4,15 +4,16 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Disks;
 import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Timestamps;
+import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -30,21 +31,25 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
   /** Adds the command for a slow leader to the condition PerformanceHealthy. */
   public EtcdTopologyStatus withCommand(EtcdTopologyStatus status) {
     return leads()
-        ? ReadyNote.append(status, ConditionType.PERFORMANCE_HEALTHY, command())
+        ? status.withBackup(
+            status.backup(),
+            Warnings.append(
+                status.conditions(), ConditionType.PERFORMANCE_HEALTHY, " " + command()))
         : status;
   }
 
-  Optional<ReadyNote> note(RepairFacts facts) {
+  Optional<Warning> warning(RepairFacts facts) {
     Assessment latest = seen.view().latest();
     return disks()
         .member(latest)
+        .map(member -> (leads() ? "leader " : "member ") + member.title())
         .map(
             member ->
-                new ReadyNote(
+                Warnings.of(
                     EtcdReason.SLOW_MEMBER,
-                    "etcd's %s %s has a slow disk."
-                        .formatted(leads() ? "leader" : "member", member.title()),
-                    disks().describe(latest).orElseThrow()
+                    member,
+                    "etcd's %s has a slow disk. ".formatted(member)
+                        + disks().describe(latest).orElseThrow()
                         + (leads() ? " " + stopped(facts).orElseGet(this::command) : "")
                         + " See docs/slow-members.md."));
   }

@@ -1,13 +1,16 @@
 package dev.mainstay.operator.etcd.step;
 
+import dev.mainstay.api.v1alpha1.Warning;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one feature has planned in a reconcile.
  *
  * @param status the feature's part of the status; null while it is turned off
+ * @param warnings each is also an Event, and follows the message of Ready
  * @param mustWrite whether also an unchanged status has to be written. That write fails if the
  *     resource has changed, so {@code act} never runs on an outdated permit
  * @param again when to plan again; null if that need not be soon
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Step<S>(
     @Nullable S status,
-    List<ReadyNote> notes,
+    List<Warning> warnings,
     boolean mustWrite,
     @Nullable Duration again,
     Runnable act) {
@@ -30,7 +33,7 @@ public record Step<S>(
     return of(status, null, () -> {});
   }
 
-  public static Step<Void> warning(@Nullable ReadyNote note) {
-    return new Step<>(null, note == null ? List.of() : List.of(note), false, null, () -> {});
+  public static Step<Void> warning(@Nullable Warning warning) {
+    return new Step<>(null, Stream.ofNullable(warning).toList(), false, null, () -> {});
   }
 }

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.SpeakerStatus;
 import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.plan.Pool;
@@ -18,6 +19,7 @@ import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.PoolReason;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.Warnings;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +57,8 @@ public final class PoolStatusFactory {
             .toList(),
         speakers,
         conditions.toList(),
-        null);
+        null,
+        Warnings.listed(speakers.stream().flatMap(PoolStatusFactory::warning)));
   }
 
   /** The last status, which says that a write was refused. */
@@ -80,7 +83,20 @@ public final class PoolStatusFactory {
         pool.shown(),
         old.map(AddressPoolStatus::nodes).orElse(null),
         conditions.toList(),
-        null);
+        null,
+        old.map(AddressPoolStatus::warnings).orElse(null));
+  }
+
+  /** A node that is ready has no other problem than {@link #ipv6Lack}. */
+  private static Stream<Warning> warning(SpeakerStatus node) {
+    return Stream.ofNullable(node.problem())
+        .filter(_ -> node.ready())
+        .map(
+            problem ->
+                Warnings.of(
+                    PoolReason.NODE_LACKS_IPV6,
+                    node.name(),
+                    "Node %s: %s".formatted(node.name(), problem)));
   }
 
   /** The text of an Event, if the pool is stalled for another reason than in its last status. */

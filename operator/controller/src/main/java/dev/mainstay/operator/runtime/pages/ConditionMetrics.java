@@ -15,17 +15,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The conditions of all resources and their age as metrics. They are read from the resources, so
- * there are none while this replica reaches no API server.
+ * The conditions and warnings of all resources, and their age, as metrics. They are read from the
+ * resources, so there are none while this replica reaches no API server.
  */
 public final class ConditionMetrics {
   private final MultiGauge conditions;
+  private final MultiGauge warnings;
   private final MultiGauge times;
 
   public ConditionMetrics(MeterRegistry registry) {
     conditions =
         MultiGauge.builder("mainstay.condition")
             .description("1 for the current status and reason of each condition of a resource.")
+            .register(registry);
+    warnings =
+        MultiGauge.builder("mainstay.warning")
+            .description("1 for each reason in status.warnings of a resource.")
             .register(registry);
     times =
         MultiGauge.builder("mainstay.status.timestamp")
@@ -57,6 +62,16 @@ public final class ConditionMetrics {
       status.map(s -> s.probe()).map(p -> p.time()).ifPresent(at -> addTime(checked, pool, at));
     }
     conditions.register(rows, true);
+    warnings.register(
+        ResourceWarning.all(endpoints, topologies, pools).stream()
+            .map(
+                one ->
+                    Tags.of(
+                        "kind", one.kind(), "name", one.name(), "reason", one.warning().reason()))
+            .distinct()
+            .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, 1))
+            .toList(),
+        true);
     times.register(checked, true);
   }
 

@@ -12,6 +12,7 @@ import dev.mainstay.operator.web.StatusView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Everything that one replica knows, for people. Expired certificates and the virtual IPs come
@@ -26,12 +27,14 @@ public record ReplicaPage(
     List<EtcdReport> etcd,
     PoolPage pools,
     CertificateReport certificates,
-    Line components) {
+    Line components,
+    List<ResourceWarning> warnings) {
 
   public String text() {
     return seenFrom()
         + "\n\n"
         + certificates.warning().map(warning -> warning + "\n\n").orElse("")
+        + warnings.stream().map(one -> one.text() + "\n\n").collect(Collectors.joining())
         + EndpointPage.of(endpoints, now)
         + components.message().replace(". ", ".\n")
         + "\n\n"
@@ -44,7 +47,8 @@ public record ReplicaPage(
   /** The same for a browser. */
   public StatusView view() {
     String down = components.truth() == Truth.FALSE ? components.message() : "";
-    String warning = (certificates.warning().orElse("") + " " + down).strip();
+    String listed = warnings.stream().map(one -> " " + one.text()).collect(Collectors.joining());
+    String warning = (certificates.warning().orElse("") + " " + down + listed).strip();
     return StatusView.of(seenFrom(), warning, endpoints, etcd, pools, now, text());
   }
 

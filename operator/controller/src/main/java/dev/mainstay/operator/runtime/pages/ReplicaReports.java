@@ -21,7 +21,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The content of a replica's pages. It comes from the probes, and needs no API server. */
+/**
+ * The content of a replica's pages. All but the warnings come from the probes, and need no API
+ * server.
+ */
 public record ReplicaReports(
     String node,
     Clock clock,
@@ -31,6 +34,7 @@ public record ReplicaReports(
     KnownPools pools,
     Function<Instant, CertificateReport> certificates,
     Supplier<ComponentHealth> components,
+    Supplier<List<ResourceWarning>> warnings,
     BooleanSupplier apiReachable,
     BooleanSupplier leading) {
   public ReplicaPage page() {
@@ -45,7 +49,8 @@ public record ReplicaReports(
         etcd.reports(),
         poolPage(endpoints),
         certificates.apply(now),
-        components.get().line());
+        components.get().line(),
+        warnings.get());
   }
 
   private List<EndpointReport> endpoints(Instant now) {

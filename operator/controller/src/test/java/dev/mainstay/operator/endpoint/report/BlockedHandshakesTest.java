@@ -17,6 +17,11 @@ class BlockedHandshakesTest {
     assertThat(ObservedCluster.truths(status)).isEqualTo(before);
     assertThat(message())
         .endsWith("Allow TCP port 6443 from the control-plane nodes to 192.0.2.12: docs/ports.md.");
+    assertThat(status.warnings())
+        .singleElement()
+        .matches(
+            one -> one.reason().equals("HandshakesBlocked") && one.subject().equals("192.0.2.12"))
+        .matches(one -> message().endsWith(" " + one.message()));
   }
 
   @Test
@@ -24,6 +29,7 @@ class BlockedHandshakesTest {
     cluster.blocked("cp-1", "cp-2");
 
     assertThat(message()).doesNotContain("Allow");
+    assertThat(cluster.status().warnings()).isEmpty();
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,9 @@ class Ipv6ConditionsTest {
     Snapshot seen = builder.build();
 
     // When
-    Line line = LostAddresses.explain(FaultTolerance.of(seen, false), seen, seen.plan());
+    Line line =
+        FaultTolerance.of(seen, false)
+            .append(Warnings.suffix(EndpointWarnings.of(seen, seen.plan())));
 
     // Then
     assertThat(line.truth()).isEqualTo(tolerant);

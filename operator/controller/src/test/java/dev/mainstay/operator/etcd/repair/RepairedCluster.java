@@ -10,6 +10,7 @@ import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.repair.SimulatedRounds.Fate;
@@ -17,7 +18,6 @@ import dev.mainstay.operator.etcd.repair.io.RepairClient;
 import dev.mainstay.operator.etcd.repair.io.RepairClient.Rounds;
 import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.kube.NodeState;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -96,7 +96,7 @@ public final class RepairedCluster implements RepairClient {
       etcd.round();
       var step = repairs.plan(topology(), guard);
       status = step.status();
-      notes = step.notes().stream().map(ReadyNote::text).collect(Collectors.joining(" "));
+      notes = step.warnings().stream().map(Warning::message).collect(Collectors.joining(" "));
       if (!results().contains(Result.Running) || afterWrite.getAsBoolean()) {
         step.act().run();
       }

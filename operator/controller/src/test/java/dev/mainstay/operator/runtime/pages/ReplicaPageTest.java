@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
@@ -46,13 +47,19 @@ class ReplicaPageTest {
                 List.of(etcd),
                 PoolPage.EMPTY,
                 new CertificateReport(CertificateDates.NONE, Layout.KUBEADM, NOW),
-                ComponentHealth.NONE.line())
+                ComponentHealth.NONE.line(),
+                List.of(
+                    new ResourceWarning(
+                        "EtcdTopology", "main", new Warning("Why", "cp-1", "Act."))))
             .text();
 
     // Then
     assertThat(page)
         .startsWith(
             "Seen from node cp-2 at 2026-01-02T03:14:15Z. The API server does NOT answer.\n")
-        .containsSubsequence("VIRTUAL IP 192.0.2.100 (main) answers", "etcd main: Unknown");
+        .containsSubsequence(
+            "EtcdTopology main, Why: Act.\n",
+            "VIRTUAL IP 192.0.2.100 (main) answers",
+            "etcd main: Unknown");
   }
 }

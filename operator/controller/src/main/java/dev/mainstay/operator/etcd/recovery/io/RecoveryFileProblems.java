@@ -1,10 +1,10 @@
 package dev.mainstay.operator.etcd.recovery.io;
 
 import dev.mainstay.operator.etcd.quorum.NodeFact;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
+import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,8 @@ public final class RecoveryFileProblems {
         "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
             .formatted(
                 String.join(", ", failing), failing.getFirst(), known.get(failing.getFirst()));
-    return Step.warning(new ReadyNote(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, text, ""));
+    return Step.warning(
+        Warnings.of(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, String.join(", ", failing), text));
   }
 
   private void ask(NodeFact node) {

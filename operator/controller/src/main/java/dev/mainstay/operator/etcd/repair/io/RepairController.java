@@ -2,10 +2,12 @@ package dev.mainstay.operator.etcd.repair.io;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
+import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.config.MonitorConfig;
 import dev.mainstay.operator.etcd.repair.Attempts;
@@ -13,11 +15,11 @@ import dev.mainstay.operator.etcd.repair.RepairFacts;
 import dev.mainstay.operator.etcd.repair.RepairPlan;
 import dev.mainstay.operator.etcd.repair.RepairPlan.Call;
 import dev.mainstay.operator.etcd.repair.RepairPlanner;
-import dev.mainstay.operator.etcd.step.ReadyNote;
 import dev.mainstay.operator.etcd.step.Step;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.RootCause;
+import dev.mainstay.operator.status.Warnings;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +88,7 @@ public final class RepairController {
                             before,
                             uids,
                             guard,
-                            text -> ReadyNote.has(topology.getStatus(), text),
+                            warning -> has(topology.getStatus(), warning),
                             callErrors.getOrDefault(name, "")))
                 .map(RepairPlanner::plan);
     RepairPlan plan =
@@ -94,7 +96,7 @@ public final class RepairController {
     return new Step<>(
         wanted ? plan.status() : null,
         Stream.concat(
-                Stream.of(disabled(spec)).filter(_ -> wanted && !enabled), plan.notes().stream())
+                Stream.of(disabled(spec)).filter(_ -> wanted && !enabled), plan.warnings().stream())
             .toList(),
         false,
         plan.soon() ? Step.SOON : null,
@@ -104,13 +106,18 @@ public final class RepairController {
         });
   }
 
-  private static ReadyNote disabled(EtcdTopologySpec spec) {
-    return new ReadyNote(
+  private static boolean has(@Nullable EtcdTopologyStatus status, Warning warning) {
+    return status != null && Warnings.has(status.warnings(), status.conditions(), warning);
+  }
+
+  private static Warning disabled(EtcdTopologySpec spec) {
+    return Warnings.of(
         EtcdReason.REPAIRS_DISABLED,
-        spec.wantsRepairs()
-            ? "spec.actions.mode is Repair, but Mainstay only recommends."
-            : "spec.actions.moveSlowLeader is true, but Mainstay may not change etcd.",
-        "Upgrade the chart with maintenance.enabled=true.");
+        spec.wantsRepairs() ? "spec.actions.mode" : "spec.actions.moveSlowLeader",
+        (spec.wantsRepairs()
+                ? "spec.actions.mode is Repair, but Mainstay only recommends."
+                : "spec.actions.moveSlowLeader is true, but Mainstay may not change etcd.")
+            + " Upgrade the chart with maintenance.enabled=true.");
   }
 
   private Map<String, String> uids(List<String> names) {

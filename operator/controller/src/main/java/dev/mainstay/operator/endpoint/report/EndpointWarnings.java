@@ -1,0 +1,23 @@
+package dev.mainstay.operator.endpoint.report;
+
+import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.plan.EndpointPlan;
+import dev.mainstay.operator.status.Warnings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The checks that give the warnings of a ControlPlaneEndpoint. Pure. */
+final class EndpointWarnings {
+  private EndpointWarnings() {}
+
+  static List<Warning> of(Snapshot snapshot, EndpointPlan plan) {
+    return Warnings.listed(
+        Stream.of(
+                LostAddresses.check(snapshot, plan),
+                BlockedHandshakes.check(snapshot.healthyReports().values(), plan.port()),
+                UnreadTrackFiles.check(snapshot.reports()))
+            .flatMap(Optional::stream));
+  }
+}
